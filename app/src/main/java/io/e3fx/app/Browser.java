@@ -38,7 +38,7 @@ public final class Browser extends Application {
     @Override
     public void start(Stage stage) {
         Platform.setImplicitExit(false);
-        speak(loaded.settings().preferences().language());
+        setLanguage(loaded.settings().preferences().language());
         Wiring wiring = new Wiring(stage, home, loaded.settings());
         stage.setOnCloseRequest(request -> {
             request.consume();
@@ -47,7 +47,7 @@ public final class Browser extends Application {
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);
         });
         wiring.window().show();
-        loaded.damaged().ifPresent(wiring::tellDamagedSettings);
+        loaded.corruptFile().ifPresent(wiring::warnOfCorruptSettings);
         // getParameters() is null unless JavaFX launched this instance.
         Optional.ofNullable(getParameters())
                 .map(Parameters::getRaw)
@@ -57,7 +57,7 @@ public final class Browser extends Application {
     }
 
     /** Sets the language of all text, including JavaFX's own. Number and time formats still follow the system. */
-    private static void speak(Settings.Language language) {
+    private static void setLanguage(Settings.Language language) {
         Locale formats = Locale.getDefault(Locale.Category.FORMAT);
         switch (language) {
             case SYSTEM -> {}

@@ -35,7 +35,7 @@ public final class Rehearsal extends Application {
     private static final Duration PERIOD = Duration.millis(50);
 
     /** Gives up after one minute; the app also starts without the cache. */
-    private static final int MOST_PERIODS = 1_200;
+    private static final int MAX_PERIODS = 1_200;
 
     /** The start of a port range that other programs are unlikely to use. */
     private static final int BASE_PORT = 41379;
@@ -55,7 +55,7 @@ public final class Rehearsal extends Application {
     /** Creates the cluster in advance, because the Start button would use etcd's default ports. */
     @Override
     public void init() throws ClusterException, InterruptedException {
-        LocalClusterControl.found(
+        LocalClusterControl.create(
                 new ClusterHome(home()).folder(ClusterName.DEFAULT), ClusterSpec.of(MEMBERS, BASE_PORT));
     }
 
@@ -66,12 +66,12 @@ public final class Rehearsal extends Application {
         MainWindow window = wiring.window();
         window.show();
         ((Button) stage.getScene().lookup("#start-local")).fire();
-        lookAtKeys();
+        browseKeys();
         when(_ -> stage.getScene().lookup(".keyspaces").isVisible(), page -> page.run(AppCommand.OTHER_API));
-        lookAtKeys();
+        browseKeys();
         Timeline clock =
                 new Timeline(new KeyFrame(PERIOD, _ -> window.workspace().ifPresent(this::next)));
-        clock.setCycleCount(MOST_PERIODS);
+        clock.setCycleCount(MAX_PERIODS);
         clock.setOnFinished(_ -> System.exit(1));
         then(_ -> {
             clock.stop();
@@ -84,7 +84,7 @@ public final class Rehearsal extends Application {
         return Path.of(getParameters().getRaw().getFirst());
     }
 
-    private void lookAtKeys() {
+    private void browseKeys() {
         when(page -> hasRead(page, Key.ROOT), page -> page.run(AppCommand.LOAD_SAMPLES));
         when(
                 page -> page.keys()

@@ -9,7 +9,7 @@ import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.shell.MainWindow;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.SettingsFile;
@@ -58,7 +58,7 @@ public final class Wiring {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new ProblemTexts(texts::get),
+                new FailureMessages(texts::get),
                 environment,
                 new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
                 choices);
@@ -70,10 +70,10 @@ public final class Wiring {
                 folder -> controls.apply(folder, clusterTexts),
                 clusterTexts,
                 background);
-        SettingsStore memory = new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
+        SettingsStore settingsStore = new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
         choices.wrapsProperty()
-                .subscribe(wraps -> memory.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
-        window = new MainWindow(stage, clusters, theme, memory, context);
+                .subscribe(wraps -> settingsStore.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
+        window = new MainWindow(stage, clusters, theme, settingsStore, context);
     }
 
     public static SettingsFile settingsFile(Optional<Path> home) {
@@ -91,10 +91,10 @@ public final class Wiring {
     /**
      * Warns that the settings could not be read.
      *
-     * @param kept where the corrupt file was moved, so that the user can repair it
+     * @param backup where the corrupt file was moved, so that the user can repair it
      */
-    public void tellDamagedSettings(Path kept) {
-        window.warn(Texts.load().get("settings.damaged", kept));
+    public void warnOfCorruptSettings(Path backup) {
+        window.warn(Texts.load().get("settings.damaged", backup));
     }
 
     private void warnOfUnsavedSettings(String cause) {
@@ -115,7 +115,7 @@ public final class Wiring {
         clusters.close();
         theme.close();
         Thread.ofPlatform().name("closing").start(() -> {
-            clusters.giveUp();
+            clusters.releaseAll();
             executor.close();
             closed.run();
         });

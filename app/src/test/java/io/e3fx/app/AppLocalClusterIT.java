@@ -11,7 +11,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ class AppLocalClusterIT {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
     }
 
@@ -119,15 +119,15 @@ class AppLocalClusterIT {
         assertThat(driver.get(endpoints.getFirst() + "/v2/keys/config/greeting?quorum=true"))
                 .contains("good evening");
 
-        give(new Order.Down());
+        send(new ClusterCommand.Down());
         // The app has released the cluster, so the next command does not have to wait.
-        assertThat(known().look().keeping()).isEqualTo(ClusterStatus.Keeping.NONE);
+        assertThat(known().readStatus().ownership()).isEqualTo(ClusterStatus.Ownership.NONE);
     }
 
     private void showsFaultsInjectedFromTheCommandLine() throws Exception {
-        give(new Order.Isolate("etcd1", Duration.ofMinutes(5)));
+        send(new ClusterCommand.Isolate("etcd1", Duration.ofMinutes(5)));
         driver.await("the partition", () -> driver.shows("Isolated"));
-        give(new Order.Pause("etcd3"));
+        send(new ClusterCommand.Pause("etcd3"));
         driver.await("the pause", () -> driver.shows("Paused"));
         driver.await("no quorum", START, () -> driver.showsPartly("No quorum"));
         driver.await(
@@ -135,7 +135,7 @@ class AppLocalClusterIT {
                 () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
         driver.click("#heal-etcd1");
         driver.await("healed", START, () -> !driver.shows("Isolated") && driver.shows("Live"));
-        give(new Order.Resume("etcd3"));
+        send(new ClusterCommand.Resume("etcd3"));
         driver.await("all are up", START, () -> driver.count(".member-chip.follower") == 2);
     }
 
@@ -171,8 +171,8 @@ class AppLocalClusterIT {
                 "all are ready", START, () -> driver.count(".member-chip.follower") == 2 && !driver.shows("Failed"));
     }
 
-    private void give(Order order) throws Exception {
-        known().give(order, NodeRuntime.find());
+    private void send(ClusterCommand command) throws Exception {
+        known().execute(command, NodeRuntime.find());
     }
 
     private KnownCluster known() {

@@ -15,7 +15,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
@@ -97,7 +97,7 @@ class ArchitectureTest {
             slices().matching("io.e3fx.app.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule onlyTheSessionKnowsWhichApiIsSpoken = noClasses()
+    static final ArchRule onlySessionDependsOnApiSpecificClients = noClasses()
             .that()
             .resideOutsideOfPackage("..session..")
             .should()
@@ -105,7 +105,7 @@ class ArchitectureTest {
             .belongToAnyOf(V2Client.class, V3Client.class);
 
     @ArchTest
-    static final ArchRule sessionKnowsNothingOfJavaFx = noClasses()
+    static final ArchRule sessionDoesNotUseJavaFx = noClasses()
             .that()
             .resideInAPackage("..session..")
             .should()
@@ -121,7 +121,7 @@ class ArchitectureTest {
             .resideInAnyPackage("javafx..");
 
     @ArchTest
-    static final ArchRule viewModelsKnowNothingOfTheScene = noClasses()
+    static final ArchRule viewModelsDoNotUseSceneGraph = noClasses()
             .that()
             .haveSimpleNameEndingWith("ViewModel")
             .should()
@@ -129,7 +129,7 @@ class ArchitectureTest {
             .resideInAPackage("javafx.scene..");
 
     @ArchTest
-    static void pureCoresKnowNothingOfJavaFx(JavaClasses classes) {
+    static void pureCoresDoNotUseJavaFx(JavaClasses classes) {
         noClasses()
                 .that()
                 .belongToAnyOf(named(
@@ -175,7 +175,7 @@ class ArchitectureTest {
             .areAssignableTo(V2Client.class);
 
     @ArchTest
-    static final ArchRule whoWritesKeysDoesItThroughTheJournal = noClasses()
+    static final ArchRule keyWritesGoThroughJournal = noClasses()
             .that()
             .doNotHaveSimpleName("ClusterViewModel")
             .should()
@@ -191,14 +191,14 @@ class ArchitectureTest {
 
     /** Exceptions: the connect and shell packages let the user select an API, and terminal formats commands for it. */
     @ArchTest
-    static final ArchRule featuresAskForTraitsInsteadOfTheApi = noClasses()
+    static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
             .that()
             .resideOutsideOfPackages("..session..", "..connect..", "..shell..", "..terminal..")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(ApiVersion.class)
             .orShould()
-            .callMethod(ClusterAccess.class, "api");
+            .callMethod(ConnectionSettings.class, "api");
 
     @ArchTest
     static final ArchRule oneClassOpensConnections = noClasses()
@@ -253,7 +253,7 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule looksAreMadeByStyleSheetsAlone =
+    static final ArchRule stylingUsesOnlyStyleSheets =
             noClasses().should().callMethod(javafx.scene.Node.class, "setStyle", String.class);
 
     /** Loads classes by name, because some are not public. A name that no longer exists fails the test. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Credentials;
@@ -38,7 +38,7 @@ class AuthWindowTest extends KitWindow {
     @Test
     void promptsForARejectedV3Password() {
         Credentials team = enableAuthWithUserTeam();
-        ClusterAccess access = access(ApiVersion.V3).as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
+        ConnectionSettings access = access(ApiVersion.V3).as(new Credentials("team", "outdated"), Accounts.UNKNOWN);
         signInWhenPrompted(access, team.password(), "Not signed in");
         driver.expect("its keys", () -> driver.isInTree("/team"));
     }
@@ -55,7 +55,7 @@ class AuthWindowTest extends KitWindow {
     }
 
     /** Dismisses the prompt, which must not open again automatically, and signs in from the banner. */
-    private void signInWhenPrompted(ClusterAccess access, String password, String banner) {
+    private void signInWhenPrompted(ConnectionSettings access, String password, String banner) {
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.expect("the banner", () -> driver.showsPartly(banner));
         assertThat(driver.showsPartly("Connection lost")).isFalse();

@@ -22,7 +22,7 @@ class BrowserIT {
     Path home;
 
     @Test
-    void settingsThatWereCutInHalfAreSurvivedWithANotice(FxRobot robot) throws Exception {
+    void startsWithWarningWhenSettingsAreTruncated(FxRobot robot) throws Exception {
         Path file = home.resolve("settings.json");
         Files.writeString(file, "{\"version\":1,\"appearance\":\"DA");
         System.setProperty(Browser.HOME_PROPERTY, home.toString());

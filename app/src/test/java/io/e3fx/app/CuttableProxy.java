@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 public final class CuttableProxy implements AutoCloseable {
 
     /** What happens to bytes that a client has sent. */
-    public enum Fate {
+    public enum ProxyAction {
         FORWARD,
         /** The bytes are dropped and the connection is closed. */
         DROP,
@@ -48,7 +48,7 @@ public final class CuttableProxy implements AutoCloseable {
     private volatile int serverPort;
     private volatile boolean isCut;
     private final Queue<Delayed> delayed = new ConcurrentLinkedQueue<>();
-    private volatile Function<String, Fate> fates = _ -> Fate.FORWARD;
+    private volatile Function<String, ProxyAction> fates = _ -> ProxyAction.FORWARD;
     private volatile UnaryOperator<String> responseEdit = UnaryOperator.identity();
     private volatile boolean isHttp2Only;
     private volatile BooleanSupplier dropsResponse = () -> false;
@@ -84,7 +84,7 @@ public final class CuttableProxy implements AutoCloseable {
     }
 
     /** Sets the function that decides the fate of each chunk read from a client, decoded as ISO 8859-1. */
-    public void interceptRequests(Function<String, Fate> decision) {
+    public void interceptRequests(Function<String, ProxyAction> decision) {
         fates = decision;
     }
 
@@ -131,7 +131,7 @@ public final class CuttableProxy implements AutoCloseable {
     }
 
     /** Accepts connections again. */
-    void mend() {
+    void restore() {
         isCut = false;
     }
 
@@ -179,15 +179,15 @@ public final class CuttableProxy implements AutoCloseable {
                 if (isResponse && dropsResponse.getAsBoolean()) {
                     return;
                 }
-                Fate fate = isResponse
-                        ? Fate.FORWARD
+                ProxyAction proxyAction = isResponse
+                        ? ProxyAction.FORWARD
                         : fates.apply(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
-                if (fate == Fate.DELAY) {
+                if (proxyAction == ProxyAction.DELAY) {
                     isDelayed = true;
                     blackholed.add(to);
                     delayed.add(new Delayed(to, wholeRequest(from, buffer, count)));
                 }
-                if (fate != Fate.FORWARD) {
+                if (proxyAction != ProxyAction.FORWARD) {
                     return;
                 }
                 countAndHold(isResponse);

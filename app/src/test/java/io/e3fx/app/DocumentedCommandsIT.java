@@ -30,7 +30,7 @@ class DocumentedCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
 
     /** The programs that run until Ctrl+C, each with a command that succeeds once it is ready. */
-    private static final Map<String, String> STAYING = Map.of(
+    private static final Map<String, String> LONG_RUNNING = Map.of(
             "./e3fx", "jcmd $! GC.class_histogram | grep -q shell.WelcomePage",
             "./e3fx up", "grep -q 'Ctrl+C stops all members' shown");
 
@@ -39,11 +39,11 @@ class DocumentedCommandsIT {
 
     @Test
     @Timeout(300)
-    void allBlocksDoWhatThePagesSay() throws IOException, InterruptedException {
+    void documentedCommandsProduceDocumentedOutput() throws IOException, InterruptedException {
         assumeThat(Terminal.isPossible())
                 .as("users may make network namespaces here (Debian: iproute2)")
                 .isTrue();
-        layOutBuild();
+        prepareBuild();
         try (Terminal terminal = new Terminal(folder)) {
             assumeThat(terminal.type("which curl etcdctl && /sbin/ldconfig -p | grep gtk-3")
                             .status())
@@ -61,7 +61,7 @@ class DocumentedCommandsIT {
     }
 
     /** Sets up {@code ./e3fx} with this build's jars, so that the script has nothing to build. */
-    private void layOutBuild() throws IOException {
+    private void prepareBuild() throws IOException {
         Files.copy(Path.of("../e3fx"), folder.resolve("e3fx"));
         Path runs = folder.resolve("packaging/target/run");
         Path lib = Files.createDirectories(runs.resolve("1/lib"));
@@ -77,13 +77,13 @@ class DocumentedCommandsIT {
     private static void play(Terminal terminal, MatchResult block) {
         StringJoiner output = new StringJoiner("\n");
         for (String line : block.group(1).replace("\\\n", "").split("\n")) {
-            if (STAYING.containsKey(line)) {
+            if (LONG_RUNNING.containsKey(line)) {
                 begin(terminal, line);
             } else {
-                Terminal.Answer answer = terminal.type(line);
-                assertThat(answer.status()).as("%s: %s", line, answer).isZero();
-                if (!answer.output().isEmpty()) {
-                    output.add(answer.output());
+                Terminal.Result result = terminal.type(line);
+                assertThat(result.status()).as("%s: %s", line, result).isZero();
+                if (!result.output().isEmpty()) {
+                    output.add(result.output());
                 }
             }
         }
@@ -95,10 +95,10 @@ class DocumentedCommandsIT {
     private static void begin(Terminal terminal, String line) {
         terminal.type(line + " > shown 2>&1 &");
         Instant end = Instant.now().plus(DEADLINE);
-        while (terminal.type(STAYING.get(line)).status() != 0) {
+        while (terminal.type(LONG_RUNNING.get(line)).status() != 0) {
             assertThat(terminal.type("kill -0 $! || cat shown"))
                     .as("%s goes on", line)
-                    .extracting(Terminal.Answer::output)
+                    .extracting(Terminal.Result::output)
                     .isEqualTo("");
             assertThat(Instant.now()).as("%s is there in time", line).isBefore(end);
         }

@@ -33,7 +33,7 @@ class DraftsAfterKillIT {
 
     @Test
     @Timeout(180)
-    void whatWasTypedIsThereAgainAfterAKill() throws IOException, InterruptedException {
+    void restoresDraftAfterKill() throws IOException, InterruptedException {
         assumeTrue(RealEtcd.isInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         RealEtcd etcd = RealEtcd.in(Files.createDirectory(folder.resolve("etcd")));
         Path home = Files.createDirectory(folder.resolve("home"));

@@ -32,7 +32,7 @@ abstract class Driver {
     static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /** A window with more tab stops than this would be unusable by keyboard. */
-    private static final int MOST_TABS = 80;
+    private static final int MAX_TAB_STOPS = 80;
 
     private final FxRobot robot;
     private final Wiring wiring;
@@ -207,7 +207,7 @@ abstract class Driver {
     /** Presses Tab until the control has the focus. Every control must be reachable this way. */
     void tabTo(String query) {
         require(query + " can be used", () -> isUsable(query));
-        for (int steps = 0; steps < MOST_TABS && !hasFocus(query); steps++) {
+        for (int steps = 0; steps < MAX_TAB_STOPS && !hasFocus(query); steps++) {
             press(KeyCode.TAB);
         }
         if (!hasFocus(query)) {

@@ -58,7 +58,7 @@ import org.testfx.framework.junit5.Start;
 @Tag("long")
 class ExperimentsIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     @TempDir
     static Path home;
@@ -75,7 +75,7 @@ class ExperimentsIT {
         known = new ClusterHome(home).cluster(ClusterName.DEFAULT);
         cluster = LocalCluster.open(known.folder(), ClusterSpec.of(3, FreePorts.next()), NodeRuntime.find(), _ -> {});
         cluster.start();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
     }
 
     @AfterAll
@@ -100,7 +100,7 @@ class ExperimentsIT {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
     }
 
@@ -108,7 +108,7 @@ class ExperimentsIT {
     void everyExperimentRunsAndHealsAndChangesNoKey() throws Exception {
         try (V3Client client = new V3Client(cluster.endpoints(), ClientOptions.defaults())) {
             client.calls()
-                    .ask(
+                    .call(
                             V3Method.PUT,
                             PutRequest.newBuilder()
                                     .setKey(ByteString.copyFromUtf8("k"))
@@ -179,7 +179,7 @@ class ExperimentsIT {
         begin(experiment);
         driver.await(
                 "the hold",
-                PATIENCE,
+                TIMEOUT,
                 () -> report(experiment).events().stream().anyMatch(ExperimentEvent.Holding.class::isInstance));
     }
 
@@ -207,7 +207,7 @@ class ExperimentsIT {
     private Report awaitEnd(Experiment experiment) {
         driver.await(
                 "the end of " + experiment,
-                PATIENCE,
+                TIMEOUT,
                 () -> report(experiment).outcome().isPresent());
         return report(experiment);
     }
@@ -249,7 +249,7 @@ class ExperimentsIT {
             try (V3Client v3 = new V3Client(List.of(endpoint), ClientOptions.defaults());
                     V2Client v2 = new V2Client(List.of(endpoint))) {
                 var range = v3.calls()
-                        .ask(
+                        .call(
                                 V3Method.RANGE,
                                 RangeRequest.newBuilder()
                                         .setKey(ByteString.copyFromUtf8("k"))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
 import io.e3fx.app.session.WriteCaution;
@@ -27,7 +27,7 @@ class HealthWindowTest extends KitWindow {
         cluster = kit.cluster(2, MemberFlags.DEFAULT.withoutV2());
         put("/app/who", "old");
         cluster.member("m2").kill();
-        ClusterAccess access = access(ApiVersion.V3);
+        ConnectionSettings access = access(ApiVersion.V3);
 
         driver.robot().interact(() -> wiring.window().openRemote(access));
         KeyAccess keys = driver.workspace().cluster().access();

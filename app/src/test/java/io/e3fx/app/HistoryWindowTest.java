@@ -265,7 +265,7 @@ class HistoryWindowTest extends KitWindow {
                 .mapToObj(i -> "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\"}}"
                         .formatted(b64("%s%05d".formatted(prefix, i)), b64(value + i)))
                 .collect(Collectors.joining(","));
-        assertThat(ask("txn", "{\"success\":[" + puts + "]}")).contains("\"succeeded\":true");
+        assertThat(callKv("txn", "{\"success\":[" + puts + "]}")).contains("\"succeeded\":true");
     }
 
     private long count(String prefix) {

@@ -8,7 +8,7 @@ import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.MemberLayout.Origin;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.experiment.Outcome;
 import io.e3fx.testkit.TestCluster;
@@ -69,7 +69,7 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<String> stay(Staying staying) {
+    public Optional<String> setLifetime(Lifetime lifetime) {
         throw new UnsupportedOperationException("needs processes");
     }
 
@@ -85,13 +85,13 @@ final class KitClusterControl implements ClusterControl {
         return Optional.empty();
     }
 
-    String carryOut(Order order) {
-        switch (order) {
-            case Order.StartAfter(String member, Duration delay) when delay.isZero() -> start(member);
-            case Order.Stop(String member) -> kill(member);
-            case Order.Kill(String member) -> kill(member);
-            case Order.Lead(String member) -> cluster.changeLeader(cluster.member(member));
-            case Order.Isolate(String member, Duration lasting) -> {
+    String executeCommand(ClusterCommand command) {
+        switch (command) {
+            case ClusterCommand.StartAfter(String member, Duration delay) when delay.isZero() -> start(member);
+            case ClusterCommand.Stop(String member) -> kill(member);
+            case ClusterCommand.Kill(String member) -> kill(member);
+            case ClusterCommand.Lead(String member) -> cluster.changeLeader(cluster.member(member));
+            case ClusterCommand.Isolate(String member, Duration duration) -> {
                 cluster.member(member).isolate();
                 faults.put(
                         member,
@@ -101,22 +101,22 @@ final class KitClusterControl implements ClusterControl {
                                 List.of(),
                                 false,
                                 Duration.ZERO,
-                                clock.instant().plus(lasting)));
-                events.accept(new ClusterEvent.Isolated(member, lasting));
+                                clock.instant().plus(duration)));
+                events.accept(new ClusterEvent.Isolated(member, duration));
             }
-            case Order.Heal(Optional<String> member) ->
+            case ClusterCommand.Heal(Optional<String> member) ->
                 member.map(Set::of).orElseGet(faults::keySet).forEach(this::heal);
-            case Order.Pause(String member) -> {
+            case ClusterCommand.Pause(String member) -> {
                 cluster.member(member).freeze();
                 statuses.put(member, new ProcessState.Paused(NO_PID));
                 events.accept(new ClusterEvent.Paused(member));
             }
-            case Order.Resume(String member) -> {
+            case ClusterCommand.Resume(String member) -> {
                 cluster.member(member).heal();
                 statuses.put(member, new ProcessState.Running(NO_PID));
                 events.accept(new ClusterEvent.Resumed(member));
             }
-            default -> throw new UnsupportedOperationException(order.toString());
+            default -> throw new UnsupportedOperationException(command.toString());
         }
         return "done";
     }
@@ -140,8 +140,8 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<Order.Receiver> orders() {
-        return Optional.of(this::carryOut);
+    public Optional<ClusterCommand.Receiver> orders() {
+        return Optional.of(this::executeCommand);
     }
 
     @Override
@@ -150,7 +150,7 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public boolean standsStill() {
+    public boolean isStopped() {
         return cluster.members().stream().noneMatch(TestMember::isRunning);
     }
 
@@ -170,7 +170,7 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<String> trouble() {
+    public Optional<String> failureMessage() {
         return Optional.empty();
     }
 

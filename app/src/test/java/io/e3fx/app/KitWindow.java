@@ -4,7 +4,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
@@ -68,14 +68,14 @@ abstract class KitWindow {
     }
 
     /** Quits the app, and starts it again with the stored settings. */
-    final void restart(Executable meanwhile) throws Throwable {
+    final void restart(Executable concurrently) throws Throwable {
         quitApp();
-        meanwhile.execute();
+        concurrently.execute();
         startApp(driver.robot());
     }
 
-    final ClusterAccess access(ApiVersion api) {
-        return ClusterAccess.of(Endpoint.parseList(cluster.url())).with(api).in(kit.environment());
+    final ConnectionSettings access(ApiVersion api) {
+        return ConnectionSettings.of(Endpoint.parseList(cluster.url())).with(api).in(kit.environment());
     }
 
     final void connect() {
@@ -86,7 +86,7 @@ abstract class KitWindow {
         open(access(api));
     }
 
-    final void open(ClusterAccess access) {
+    final void open(ConnectionSettings access) {
         driver.robot().interact(() -> wiring.window().openRemote(access.in(kit.environment())));
         driver.expect("live", () -> driver.shows("Live"));
     }
@@ -101,7 +101,7 @@ abstract class KitWindow {
     }
 
     /** Calls a KV method of the JSON gateway. */
-    final String ask(String method, String json) {
+    final String callKv(String method, String json) {
         return cluster.http("POST", "/v3/kv/" + method, json);
     }
 }

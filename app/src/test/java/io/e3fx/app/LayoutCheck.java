@@ -27,10 +27,10 @@ import javafx.stage.Window;
 public final class LayoutCheck {
 
     /** The WCAG 2 minimum for normal text. */
-    private static final double LEAST_CONTRAST = 4.5;
+    private static final double MIN_CONTRAST = 4.5;
 
     /** The tolerance for layout rounding, in pixels. */
-    private static final double HAIR = 1.5;
+    private static final double TOLERANCE = 1.5;
 
     private final List<String> problems = new ArrayList<>();
 
@@ -41,7 +41,7 @@ public final class LayoutCheck {
         LayoutCheck layoutCheck = new LayoutCheck();
         for (Window window : List.copyOf(Window.getWindows())) {
             if (window.isShowing() && window.getScene() != null) {
-                layoutCheck.look(window.getScene());
+                layoutCheck.checkScene(window.getScene());
             }
         }
         return List.copyOf(layoutCheck.problems);
@@ -51,10 +51,10 @@ public final class LayoutCheck {
     static boolean isDark() {
         return Window.getWindows().stream()
                 .filter(window -> window.getScene() != null)
-                .allMatch(window -> luminance(ground(window.getScene().getRoot())) < 0.2);
+                .allMatch(window -> luminance(backgroundColor(window.getScene().getRoot())) < 0.2);
     }
 
-    private void look(Scene scene) {
+    private void checkScene(Scene scene) {
         scene.getRoot().applyCss();
         scene.getRoot().layout();
         walk(scene.getRoot());
@@ -66,13 +66,13 @@ public final class LayoutCheck {
         }
         switch (node) {
             case Text text -> contrast(text);
-            case TextInputControl input -> named(input, input.getPromptText());
+            case TextInputControl input -> checkName(input, input.getPromptText());
             case ButtonBase button -> {
-                named(button, button.getText());
-                cut(button);
+                checkName(button, button.getText());
+                checkTruncation(button);
             }
             case TitledPane _ -> {}
-            case Labeled label -> cut(label);
+            case Labeled label -> checkTruncation(label);
             default -> {}
         }
         if (node instanceof Parent parent) {
@@ -81,7 +81,7 @@ public final class LayoutCheck {
     }
 
     /** Reports truncated text, unless it is a path or a tooltip shows it in full. */
-    private void cut(Labeled labeled) {
+    private void checkTruncation(Labeled labeled) {
         String whole = labeled.getText();
         if (whole == null || whole.isEmpty() || labeled.getWidth() <= 0 || !isOnScreen(labeled)) {
             return;
@@ -93,13 +93,13 @@ public final class LayoutCheck {
         if (own.orElseGet(() -> labeled.lookup(".text")) instanceof Text drawn
                 && drawn.isVisible()
                 && !drawn.getText().isEmpty()
-                && !mayBeCut(labeled)
+                && !mayBeTruncated(labeled)
                 && !drawn.getText().replace("_", "").equals(whole.replace("_", ""))) {
             problems.add("cut: \"%s\" is shown as \"%s\"".formatted(whole, drawn.getText()));
         }
     }
 
-    private static boolean mayBeCut(Labeled labeled) {
+    private static boolean mayBeTruncated(Labeled labeled) {
         for (Node above = labeled; above != null; above = above.getParent()) {
             if (above instanceof Cell<?>
                     || above.getStyleClass().contains("key-cell")
@@ -114,7 +114,7 @@ public final class LayoutCheck {
                 || labeled.getStyleClass().contains("breadcrumb-last");
     }
 
-    private void named(Node control, String words) {
+    private void checkName(Node control, String words) {
         boolean isPart = control.getStyleClass().contains("arrow-button")
                 || control.getStyleClass().contains("increment-arrow-button")
                 || control instanceof MenuButton
@@ -132,16 +132,16 @@ public final class LayoutCheck {
             return;
         }
         if (text.getFill() instanceof Color color && color.getOpacity() > 0) {
-            Color ground = ground(text.getParent());
-            double contrast = contrast(over(color, ground), ground);
-            if (contrast < LEAST_CONTRAST) {
+            Color backgroundColor = backgroundColor(text.getParent());
+            double contrast = contrast(over(color, backgroundColor), backgroundColor);
+            if (contrast < MIN_CONTRAST) {
                 problems.add(String.format(
                         Locale.ROOT,
                         "contrast %.2f: \"%s\" %s on %s",
                         contrast,
                         text.getText().lines().findFirst().orElse(""),
                         color,
-                        ground));
+                        backgroundColor));
             }
         }
     }
@@ -163,14 +163,14 @@ public final class LayoutCheck {
             }
         }
         Bounds bounds = node.localToScene(node.getLayoutBounds());
-        return bounds.getMaxX() > HAIR
-                && bounds.getMaxY() > HAIR
-                && bounds.getMinX() < node.getScene().getWidth() - HAIR
-                && bounds.getMinY() < node.getScene().getHeight() - HAIR;
+        return bounds.getMaxX() > TOLERANCE
+                && bounds.getMaxY() > TOLERANCE
+                && bounds.getMinX() < node.getScene().getWidth() - TOLERANCE
+                && bounds.getMinY() < node.getScene().getHeight() - TOLERANCE;
     }
 
     /** The background colour behind a node's children. */
-    private static Color ground(Node node) {
+    private static Color backgroundColor(Node node) {
         List<Color> layers = new ArrayList<>();
         for (Node above = node; above != null; above = above.getParent()) {
             Optional<Color> fill = fill(above);
@@ -179,12 +179,12 @@ public final class LayoutCheck {
                 break;
             }
         }
-        Color ground =
+        Color backgroundColor =
                 node.getScene() != null && node.getScene().getFill() instanceof Color color ? color : Color.WHITE;
         for (Color layer : layers.reversed()) {
-            ground = over(layer, ground);
+            backgroundColor = over(layer, backgroundColor);
         }
-        return ground;
+        return backgroundColor;
     }
 
     private static Optional<Color> fill(Node node) {

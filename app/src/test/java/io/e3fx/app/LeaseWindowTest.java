@@ -185,7 +185,7 @@ class LeaseWindowTest extends KitWindow {
 
     /** Needs {@code /session/900} and {@code /session/300}, whose names are their TTLs. */
     private void extendThenRemoveTtl(Runnable confirm) {
-        driver.robot().interact(() -> driver.workspace().run(SearchTool.ENDING));
+        driver.robot().interact(() -> driver.workspace().run(SearchTool.EXPIRING));
         driver.expect("the next expiry first", () -> expiringKeys().equals(List.of("/session/300", "/session/900")));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.robot().clickOn(driver.label("/session/300"));

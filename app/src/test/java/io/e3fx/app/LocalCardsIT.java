@@ -3,7 +3,7 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.testkit.DefaultPorts;
@@ -53,14 +53,14 @@ class LocalCardsIT {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
     }
 
     /** One cluster for all steps, because each start takes seconds. */
     @Test
-    void aClusterIsNamedGrownShrunkReadStoppedAndDeleted() throws Exception {
-        foundCluster("demo", 1);
+    void managesNamedClusterFromCreationToDeletion() throws Exception {
+        createCluster("demo", 1);
         assertThat(driver.shows("demo (local)")).isTrue();
 
         choose("etcd1", "Remove\u2026");
@@ -87,12 +87,12 @@ class LocalCardsIT {
         Path data = new ClusterHome(home).folder("demo").resolve("etcd2.etcd");
         driver.await("its data is deleted", START, () -> !Files.exists(data));
 
-        startBesideIt();
+        startDefaultCluster();
         runFirstSteps();
         stopStartAndDelete("demo");
     }
 
-    private void foundCluster(String name, int members) {
+    private void createCluster(String name, int members) {
         driver.click("#new-local");
         driver.await("the dialog", () -> driver.isUsable("#new-cluster-name"));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
@@ -135,7 +135,7 @@ class LocalCardsIT {
     private String id(String name) {
         return FxExtension.onFx(() -> driver.workspace().members().clusterProperty().get().members().stream()
                 .filter(member -> member.name().equals(name))
-                .map(MemberView::id)
+                .map(ObservedMember::id)
                 .findFirst()
                 .orElse(""));
     }
@@ -145,7 +145,7 @@ class LocalCardsIT {
                 driver.robot().lookup("#log").query().queryAccessibleAttribute(AccessibleAttribute.TEXT)));
     }
 
-    private void startBesideIt() {
+    private void startDefaultCluster() {
         driver.click(".clusters .tab");
         driver.click("#start-local");
         driver.await("the usual one", START, () -> driver.count(".member-chip") == 3);
@@ -165,9 +165,9 @@ class LocalCardsIT {
                 ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
                 shell.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
                 Process run = shell.redirectErrorStream(true).start();
-                String said = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                assertThat(run.waitFor()).as("%s: %s", line, said).isZero();
-                assertThat(said).containsAnyOf("OK", "world", "d29ybGQ=");
+                String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(run.waitFor()).as("%s: %s", line, output).isZero();
+                assertThat(output).containsAnyOf("OK", "world", "d29ybGQ=");
             }
         }
     }

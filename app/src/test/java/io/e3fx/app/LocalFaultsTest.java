@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.changes.Task;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.health.CompareTool;
+import io.e3fx.app.health.MemberComparisonTool;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.ApiVersion;
@@ -20,7 +20,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.testkit.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ class LocalFaultsTest extends KitWindow {
         String first = readFrom();
         BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
         Session byName = byName(driver.workspace().cluster().endpoint(), updates);
-        control.carryOut(new Order.Isolate(first, Duration.ofMinutes(5)));
+        control.executeCommand(new ClusterCommand.Isolate(first, Duration.ofMinutes(5)));
         driver.advance(Duration.ofSeconds(2));
         driver.expect("it is shown as isolated", () -> driver.shows("Isolated"));
         driver.advance(Duration.ofSeconds(5));
@@ -111,14 +111,14 @@ class LocalFaultsTest extends KitWindow {
         byName.close();
         driver.reveal("/k");
         driver.expect("it is selected", () -> driver.value().equals("new"));
-        driver.robot().interact(() -> driver.workspace().run(CompareTool.OPEN));
+        driver.robot().interact(() -> driver.workspace().run(MemberComparisonTool.OPEN));
         driver.expect(
                 "only its copy is stale",
                 () -> driver.count(".replica-stale #verdict-" + first) == 1 && driver.count(".replica-newest") == 2);
         driver.open("keys");
 
         String second = readFrom();
-        control.carryOut(new Order.Pause(second));
+        control.executeCommand(new ClusterCommand.Pause(second));
         driver.advance(Duration.ofSeconds(3));
         driver.expect("it is shown as paused", () -> driver.shows("Paused"));
         driver.advance(Duration.ofSeconds(30));
@@ -139,7 +139,7 @@ class LocalFaultsTest extends KitWindow {
         driver.expect("live again", () -> driver.shows("Live"));
         driver.click("#save");
         driver.expect("saved", () -> !driver.isUsable("#save"));
-        control.carryOut(new Order.Resume(second));
+        control.executeCommand(new ClusterCommand.Resume(second));
         driver.advance(Duration.ofSeconds(5));
         driver.expect("all are there", () -> driver.count(".member-chip.follower") == 2);
     }
@@ -158,7 +158,7 @@ class LocalFaultsTest extends KitWindow {
             cluster.traffic()
                     .dropNextResponse(
                             request -> request.isWrite() && writes.incrementAndGet() == MANY_KEYS / 10,
-                            () -> control.carryOut(new Order.Kill(
+                            () -> control.executeCommand(new ClusterCommand.Kill(
                                     cluster.leader().orElseThrow().name())));
             driver.click("#dialog-action");
             driver.advance(Duration.ofSeconds(5));
@@ -174,9 +174,9 @@ class LocalFaultsTest extends KitWindow {
     @Test
     void sessionWithOneEndpointFailsOverToDiscoveredMembers() throws Exception {
         BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
-        BlockingQueue<ClusterView> seen = new LinkedBlockingQueue<>();
+        BlockingQueue<ObservedCluster> seen = new LinkedBlockingQueue<>();
         try (Session session = new Session(
-                ClusterAccess.of(List.of(cluster.member("m2").endpoint())).in(kit.environment()),
+                ConnectionSettings.of(List.of(cluster.member("m2").endpoint())).in(kit.environment()),
                 updates::add,
                 seen::add,
                 _ -> {})) {
@@ -201,7 +201,7 @@ class LocalFaultsTest extends KitWindow {
     private Session byName(Endpoint member, BlockingQueue<WatchUpdate> updates) {
         Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
         Session session =
-                new Session(ClusterAccess.of(List.of(named)).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+                new Session(ConnectionSettings.of(List.of(named)).in(kit.environment()), updates::add, _ -> {}, _ -> {});
         session.start();
         driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
         return session;
@@ -227,7 +227,7 @@ class LocalFaultsTest extends KitWindow {
                 .name();
     }
 
-    private List<MemberView> members() {
+    private List<ObservedMember> members() {
         return FxExtension.onFx(
                 () -> driver.workspace().members().clusterProperty().get().members());
     }

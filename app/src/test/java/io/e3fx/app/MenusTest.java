@@ -50,7 +50,7 @@ class MenusTest extends KitWindow {
     }
 
     @Test
-    void keysAreVisitedInspectedCopiedMarkedAndDeleted() {
+    void navigatesInspectsCopiesMarksAndDeletesKeys() {
         put("/app/alpha", "first");
         put("/app/alpha", "second");
         put("/app/beta", "other");
@@ -90,7 +90,7 @@ class MenusTest extends KitWindow {
     }
 
     @Test
-    void defragmentingProductionIsNotCalledAChangeOfKeys() {
+    void productionPromptDoesNotDescribeDefragmentationAsKeyChange() {
         connect();
         driver.choose(AppCommand.PRODUCTION);
         driver.expect("the check mark", ((CheckMenuItem) driver.menuItem(AppCommand.PRODUCTION))::isSelected);

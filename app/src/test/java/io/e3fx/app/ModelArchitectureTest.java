@@ -54,7 +54,7 @@ class ModelArchitectureTest {
 
     /** PlanTree is the tree of the preview, and Change labels a row of the journal. */
     @ArchTest
-    static final ArchRule plansDoNotAskForDirectories = noClasses()
+    static final ArchRule plansDoNotCheckForDirectories = noClasses()
             .that()
             .resideInAPackage("io.e3fx.keyspace..")
             .and()

@@ -34,24 +34,24 @@ public final class OneMember implements AutoCloseable {
     private final Optional<Certificates> certificates;
     private Process process;
 
-    private OneMember(List<String> program, Path folder, int cablePort) throws IOException {
-        this(program, folder, cablePort, FreePorts.next());
+    private OneMember(List<String> program, Path folder, int proxyPort) throws IOException {
+        this(program, folder, proxyPort, FreePorts.next());
     }
 
-    private OneMember(List<String> program, Path folder, int cablePort, int clientPort) throws IOException {
-        this(program, folder, cablePort, clientPort, Optional.empty());
+    private OneMember(List<String> program, Path folder, int proxyPort, int clientPort) throws IOException {
+        this(program, folder, proxyPort, clientPort, Optional.empty());
     }
 
     private OneMember(
-            List<String> program, Path folder, int cablePort, int clientPort, Optional<Certificates> certificates)
+            List<String> program, Path folder, int proxyPort, int clientPort, Optional<Certificates> certificates)
             throws IOException {
-        this(program, folder, cablePort, clientPort, certificates, Optional.empty());
+        this(program, folder, proxyPort, clientPort, certificates, Optional.empty());
     }
 
     private OneMember(
             List<String> program,
             Path folder,
-            int cablePort,
+            int proxyPort,
             int clientPort,
             Optional<Certificates> certificates,
             Optional<OneMember> original)
@@ -61,7 +61,7 @@ public final class OneMember implements AutoCloseable {
         this.program = program;
         this.clientPort = clientPort;
         this.folder = folder;
-        this.advertised = cablePort == 0 ? url() : "http://127.0.0.1:" + cablePort;
+        this.advertised = proxyPort == 0 ? url() : "http://127.0.0.1:" + proxyPort;
         this.process = start();
     }
 

@@ -104,13 +104,13 @@ final class PalettePng {
     }
 
     private static int range(List<Integer> box, int shift) {
-        int least = 255;
-        int most = 0;
+        int min = 255;
+        int max = 0;
         for (int colour : box) {
-            least = Math.min(least, colour >> shift & 0xff);
-            most = Math.max(most, colour >> shift & 0xff);
+            min = Math.min(min, colour >> shift & 0xff);
+            max = Math.max(max, colour >> shift & 0xff);
         }
-        return most - least;
+        return max - min;
     }
 
     private static int mean(List<Integer> box, Map<Integer, Integer> counts) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.events.EventsTool;
-import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.exchange.ImportExportTool;
 import io.e3fx.app.experiments.ExperimentsTool;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.health.CompareTool;
+import io.e3fx.app.health.MemberComparisonTool;
 import io.e3fx.app.local.LogsTool;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.members.MembersViewModel;
@@ -28,7 +28,7 @@ import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.WriteOutcome;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -97,13 +97,13 @@ class Pictures {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
     }
 
     @Test
     void ofEveryPage() throws Exception {
-        firstPage();
+        welcomePage();
         keys();
         values();
         dialogs();
@@ -124,7 +124,7 @@ class Pictures {
     @Test
     void ofAFailover() throws Exception {
         fire("#start-local");
-        driver.await("started", START, () -> driver.hasWorkspace() && says("status.live"));
+        driver.await("started", START, () -> driver.hasWorkspace() && showsText("status.live"));
         failover();
         assertThat(screenshots.problems()).isEmpty();
     }
@@ -141,9 +141,9 @@ class Pictures {
         writeFor(Duration.ofSeconds(35));
         String leader = FxExtension.onFx(
                 () -> members.clusterProperty().get().leader().orElseThrow().name());
-        driver.robot().interact(() -> members.actions().carryOut(new Order.Kill(leader)));
+        driver.robot().interact(() -> members.actions().execute(new ClusterCommand.Kill(leader)));
         writeFor(Duration.ofSeconds(8));
-        driver.robot().interact(() -> members.actions().carryOut(new Order.StartAfter(leader, Duration.ZERO)));
+        driver.robot().interact(() -> members.actions().execute(new ClusterCommand.StartAfter(leader, Duration.ZERO)));
         writeFor(Duration.ofSeconds(18));
         driver.await("it is back", START, () -> members.clusterProperty().get().upCount() == 3);
         picture("timeline");
@@ -163,7 +163,7 @@ class Pictures {
         }
     }
 
-    private void firstPage() throws Exception {
+    private void welcomePage() throws Exception {
         picture("welcome");
         fire("#connect-options");
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
@@ -172,7 +172,7 @@ class Pictures {
         driver.click("#address");
         driver.type("http://127.0.0.1:1");
         driver.click("#connect");
-        driver.await("refused", START, () -> says("check.refused"));
+        driver.await("refused", START, () -> showsText("check.refused"));
         picture("connect-failed");
         hideDialog();
         fire("#new-local");
@@ -186,7 +186,7 @@ class Pictures {
         driver.await(
                 "all members",
                 START,
-                () -> says("status.live")
+                () -> showsText("status.live")
                         && driver.count(".member-chip") == 3
                         && driver.count(".member-chip.leader") == 1);
         url = FxExtension.onFx(() -> driver.workspace()
@@ -270,7 +270,7 @@ class Pictures {
         run(ExperimentsTool.OPEN);
         driver.click("#experiment-partition-leader");
         fire("#experiment-action");
-        driver.await("the outcome", START, () -> says("experiments.healed"));
+        driver.await("the outcome", START, () -> showsText("experiments.healed"));
         picture("experiments");
         driver.open(ToolPanes.KEYS);
     }
@@ -317,10 +317,10 @@ class Pictures {
         tool("drafts");
         fire("#tools-close");
         put(DATABASE, theirs);
-        driver.await("it is told", () -> says("banner.changed.title.v3"));
+        driver.await("it is told", () -> showsText("banner.changed.title.v3"));
         picture("changed-meanwhile");
         run(AppCommand.SAVE);
-        driver.await("it is told", () -> says("banner.conflict.title.v3"));
+        driver.await("it is told", () -> showsText("banner.conflict.title.v3"));
         picture("conflict");
         fire("#merge");
         driver.await("the merge", () -> driver.isUsable("#merge-result"));
@@ -370,7 +370,7 @@ class Pictures {
                 .orElseThrow()
                 .apply(List.of(
                         new AccountChange.AddRole("operators"),
-                        new AccountChange.Allow("operators", jobs),
+                        new AccountChange.GrantPermission("operators", jobs),
                         new AccountChange.AddUser(new Credentials("ann", "secret")),
                         new AccountChange.GrantRole("ann", "operators")));
         run(AccountsTool.OPEN);
@@ -394,15 +394,15 @@ class Pictures {
         fire("#search-start");
         driver.await("found", () -> driver.count("#search-table .table-row-cell:filled") > 0);
         picture("search");
-        run(SearchTool.ENDING);
+        run(SearchTool.EXPIRING);
         driver.await("found", () -> driver.isUsable("#search-start"));
         picture("ending");
         run(LogsTool.OPEN);
         picture("logs");
         show("/config/checkout");
-        dialog("export", ExchangeTool.EXPORT);
-        dialog("import", ExchangeTool.IMPORT);
-        run(ExchangeTool.COMPARE);
+        dialog("export", ImportExportTool.EXPORT);
+        dialog("import", ImportExportTool.IMPORT);
+        run(ImportExportTool.COMPARE);
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
         driver.robot().interact(() -> ((TextInputControl) node("#compare-directory")).setText("/services"));
         fire("#dialog-action");
@@ -467,7 +467,7 @@ class Pictures {
                 "started",
                 START,
                 () -> driver.hasWorkspace() && !driver.workspace().equals(before));
-        driver.await("live", START, () -> says("status.live"));
+        driver.await("live", START, () -> showsText("status.live"));
         run(AppCommand.LOAD_SAMPLES);
         driver.await("the samples", START, () -> driver.shows("/config"));
         show("/config");
@@ -504,8 +504,8 @@ class Pictures {
 
     private void troubles() throws Exception {
         show(DATABASE);
-        new V3Curl(url, List.of()).ask("kv/deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64(DATABASE)));
-        driver.await("it is gone", () -> says("editor.gone.title.DELETED"));
+        new V3Curl(url, List.of()).call("kv/deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64(DATABASE)));
+        driver.await("it is gone", () -> showsText("editor.gone.title.DELETED"));
         picture("gone");
         driver.open("overview");
         driver.click("#kill-etcd2");
@@ -515,10 +515,10 @@ class Pictures {
                 .interact(() -> driver.workspace()
                         .members()
                         .actions()
-                        .carryOut(new Order.Slow("etcd3", Duration.ofMillis(200), Duration.ofMinutes(1))));
+                        .execute(new ClusterCommand.Slow("etcd3", Duration.ofMillis(200), Duration.ofMinutes(1))));
         driver.await("the fault", START, () -> driver.isUsable("#heal-etcd3"));
         picture("fault");
-        run(CompareTool.OPEN);
+        run(MemberComparisonTool.OPEN);
         driver.robot().interact(() -> ((TextInputControl) node("#replicas-key")).setText("/config/checkout/currency"));
         fire("#replicas-read");
         driver.await("each member", START, () -> driver.count(".replica") == 3);
@@ -526,13 +526,13 @@ class Pictures {
         driver.open("overview");
         driver.click("#stop-all");
         driver.open("keys");
-        driver.await("it is said", START, () -> says("stale.stopped"));
+        driver.await("it is said", START, () -> showsText("stale.stopped"));
         driver.await("all are down", START, () -> driver.count(".member-chip.down") == 3);
         picture("stopped");
     }
 
     /** Whether the named bundle text is shown, with any values in its placeholders. */
-    private boolean says(String name) {
+    private boolean showsText(String name) {
         return driver.showsPartly(Stream.of(texts.get(name).split("\\{[^}]*}"))
                 .max(Comparator.comparingInt(String::length))
                 .orElseThrow());

@@ -62,7 +62,7 @@ class RailTest extends KitWindow {
     }
 
     @Test
-    void commandsOnKeysNeverActUnseen() {
+    void keyCommandsSwitchToKeysPageFirst() {
         driver.reveal("/k10");
         driver.expect("the value", () -> driver.value().equals("old"));
         driver.click("#edit");
@@ -81,7 +81,7 @@ class RailTest extends KitWindow {
     }
 
     @Test
-    void thePageSurvivesASwitchOfTheKeyspace() {
+    void keepsPageWhenSwitchingKeyspace() {
         driver.click("#page-access");
         driver.switchTo(ApiVersion.V2);
         expectPage("#accounts-users");
@@ -98,7 +98,7 @@ class RailTest extends KitWindow {
         driver.open("access");
         driver.robot()
                 .interact(() -> wiring.window()
-                        .showAgain(driver.workspace().cluster().session().access(), AccountsTool.OPEN));
+                        .reopen(driver.workspace().cluster().session().access(), AccountsTool.OPEN));
         driver.requireLive(ApiVersion.V3);
         driver.open("changes");
         assertThat(FxExtension.onFx(() -> bounds(".details").getWidth())).isCloseTo(before, within(3.0));

@@ -3,8 +3,8 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.AddressMap;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.MemberFacts;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
@@ -25,16 +25,16 @@ class RealEtcdProbesIT {
     @Timeout(120)
     void quotaAndCertificatesAreReadOverMutualTls(@TempDir Path folder) throws Exception {
         Certificates files = Certificates.in(folder.resolve("pki"));
-        ClusterAccess.Tls tls = ClusterAccess.Tls.read(
+        ConnectionSettings.Tls tls = ConnectionSettings.Tls.read(
                 new TlsFiles(
                         Optional.of(files.file("ca.crt")),
                         Optional.of(files.file("client.crt")),
                         Optional.of(files.file("client.key"))),
                 "");
-        BlockingQueue<ClusterView> polls = new LinkedBlockingQueue<>();
+        BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
         try (OneMember member = OneMember.ofEtcdWithoutV2(folder, files).awaitServing();
                 Session session = new Session(
-                        new ClusterAccess(
+                        new ConnectionSettings(
                                         Endpoint.parseList(member.url()),
                                         Optional.empty(),
                                         Optional.of(tls),

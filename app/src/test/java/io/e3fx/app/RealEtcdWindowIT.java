@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.members.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
@@ -215,7 +215,7 @@ class RealEtcdWindowIT {
         etcdctl(ROOT, "user", "grant-role", "root", "root");
         etcdctl(ROOT, "auth", "enable");
         etcdctl(ROOT, "snapshot", "save", snapshot.toString());
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(member.url()))
+        ConnectionSettings access = ConnectionSettings.of(Endpoint.parseList(member.url()))
                 .with(ApiVersion.V3)
                 .as(new Credentials("root", "r"), Accounts.UNKNOWN);
         driver.robot().interact(() -> wiring.window().openRemote(access));
@@ -276,8 +276,8 @@ class RealEtcdWindowIT {
     }
 
     private void connect() {
-        ClusterAccess access =
-                ClusterAccess.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
+        ConnectionSettings access =
+                ConnectionSettings.of(Endpoint.parseList(member.url())).with(ApiVersion.V3);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.requireLive(ApiVersion.V3);
     }

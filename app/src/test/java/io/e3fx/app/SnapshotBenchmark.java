@@ -79,9 +79,9 @@ class SnapshotBenchmark {
         String peer = "http://127.0.0.1:" + FreePorts.next();
         String cluster = "--initial-cluster=default=" + peer;
         String advertised = "--initial-advertise-peer-urls=" + peer;
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         var _ = run("etcdutl", "snapshot", "restore", file.toString(), data, cluster, advertised);
-        double restored = secondsSince(began);
+        double restored = secondsSince(startedAt);
         Process etcd = new ProcessBuilder(
                         "etcd",
                         data,
@@ -105,7 +105,7 @@ class SnapshotBenchmark {
                             "--keys-only",
                             key(0)))
                     .contains(key(0));
-            System.out.printf("etcd: restored after %.1f s, first read after %.1f s%n", restored, secondsSince(began));
+            System.out.printf("etcd: restored after %.1f s, first read after %.1f s%n", restored, secondsSince(startedAt));
         } finally {
             etcd.destroyForcibly().waitFor();
         }
@@ -147,14 +147,14 @@ class SnapshotBenchmark {
         private Browse() {}
 
         public static void main(String[] arguments) throws IOException, EtcdException, InterruptedException {
-            long began = System.nanoTime();
+            long startedAt = System.nanoTime();
             try (SnapshotSession session =
                     SnapshotSession.open(Path.of(arguments[0]), Key.SLASH, Scheduler.SYSTEM, _ -> {})) {
-                double opened = secondsSince(began);
+                double opened = secondsSince(startedAt);
                 for (Key path : List.of(Key.ROOT, Key.of("/services"), Key.of("/services/group-0"), Key.of(key(0)))) {
                     assertThat(session.keys().list(path, new Children()).node()).isPresent();
                 }
-                double listed = secondsSince(began);
+                double listed = secondsSince(startedAt);
                 assertThat(session.summary().keyCount()).isEqualTo(KEYS);
                 System.gc();
                 Runtime jvm = Runtime.getRuntime();

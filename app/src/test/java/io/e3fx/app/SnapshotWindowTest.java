@@ -32,7 +32,7 @@ class SnapshotWindowTest extends KitWindow {
     void restoresACompactedPrefixFromASnapshotAndUndoesIt() throws Exception {
         put("/app/config", "first");
         put("/app/config", "second");
-        ask("put", "{\"key\":\"" + BINARY_KEY + "\",\"value\":\"/wA=\"}");
+        callKv("put", "{\"key\":\"" + BINARY_KEY + "\",\"value\":\"/wA=\"}");
         long kept = cluster.grantLease(Duration.ofHours(1));
         long revoked = cluster.grantLease(Duration.ofHours(1));
         cluster.put("/app/kept", "v", kept);
@@ -65,7 +65,7 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#dialog-action");
         driver.expect("the restore", () -> driver.showsToast("Restore /app"));
         assertThat(get("/app/config")).isEqualTo("second");
-        assertThat(ask("range", "{\"key\":\"" + BINARY_KEY + "\"}")).contains("\"/wA=\"");
+        assertThat(callKv("range", "{\"key\":\"" + BINARY_KEY + "\"}")).contains("\"/wA=\"");
         assertThat(cluster.entry("/app/kept").orElseThrow().lease()).isEqualTo(kept);
         assertThat(cluster.entry("/app/revoked").orElseThrow().lease()).isNotZero();
         assertThat(get("/other")).isEqualTo("new");
@@ -149,7 +149,7 @@ class SnapshotWindowTest extends KitWindow {
         driver.expect("the hit", () -> driver.showsPartly("/app/revoked"));
         driver.reveal(Key.ROOT);
         driver.expect(
-                "the root", () -> driver.workspace().cluster().chosenDirectory().isRoot());
+                "the root", () -> driver.workspace().cluster().selectedDirectory().isRoot());
     }
 
     private void compareWithTheCluster() {

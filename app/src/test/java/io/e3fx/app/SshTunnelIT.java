@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.CheckResult;
 import io.e3fx.app.session.CheckStep;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
 import io.e3fx.app.session.MemberFacts;
@@ -58,12 +58,12 @@ import org.testfx.util.WaitForAsyncUtils;
 @Timeout(120)
 class SshTunnelIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static Sshd sshd;
     private static OneMember secure;
     private static OneMember plain;
-    private static ClusterAccess.Tls tls;
+    private static ConnectionSettings.Tls tls;
 
     private final List<SshPrompt> prompts = new CopyOnWriteArrayList<>();
     private volatile boolean cancels;
@@ -75,7 +75,7 @@ class SshTunnelIT {
         sshd = new Sshd(server);
         plain = OneMember.ofEtcd(folder.resolve("plain"));
         Certificates files = Certificates.in(folder.resolve("pki"));
-        tls = ClusterAccess.Tls.read(
+        tls = ConnectionSettings.Tls.read(
                 new TlsFiles(
                         Optional.of(files.file("ca.crt")),
                         Optional.of(files.file("client.crt")),
@@ -108,7 +108,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void anUnknownKeyIsConfirmedAndThePassphraseIsPromptedFor() throws Exception {
+    void promptsForUnknownHostKeyAndPassphrase() throws Exception {
         CheckResult result = check(access("locked", secure.url()));
 
         assertThat(result.isUsable()).as("%s", result).isTrue();
@@ -119,7 +119,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void theKeysOfAJumpHostAndOfItsTargetAreBothConfirmed() throws Exception {
+    void confirmsHostKeysOfJumpHostAndTarget() throws Exception {
         CheckResult result = check(access("inner", secure.url()));
 
         assertThat(result.isUsable()).as("%s", result).isTrue();
@@ -167,7 +167,7 @@ class SshTunnelIT {
     @Test
     void aWrongCertificateNameFailsTheCheck() throws Exception {
         assertThat(check(access("plain", "https://localhost:" + secure.port())).failure())
-                .contains(new ConnectionFinding.OtherName("localhost", List.of("127.0.0.1")));
+                .contains(new ConnectionFinding.HostnameMismatch("localhost", List.of("127.0.0.1")));
     }
 
     @ParameterizedTest
@@ -185,7 +185,7 @@ class SshTunnelIT {
 
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
-    void namesAreLeftToTheTunnel(ApiVersion api) throws Exception {
+    void leavesNameResolutionToTunnel(ApiVersion api) throws Exception {
         SshTunnel tunnel = tunnels.to(new SshHost("plain"));
         Tunnel resolving = (member, timeout) ->
                 tunnel.connect(Endpoint.parse(member.toString().replace("etcd.invalid", "localhost")), timeout);
@@ -200,7 +200,7 @@ class SshTunnelIT {
     /** The members are reachable directly, so a fallback would succeed. */
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
-    void afterACancelledPromptNothingIsSentAndNobodyIsPromptedAgain(ApiVersion api) throws Exception {
+    void cancelledPromptBlocksRequestsAndFurtherPrompts(ApiVersion api) throws Exception {
         cancels = true;
         SshTunnel tunnel = tunnels.to(new SshHost("plain"));
         try (var _ = tunnel.hold()) {
@@ -221,8 +221,8 @@ class SshTunnelIT {
 
     @Test
     void aSessionProbesThroughTheTunnelReconnectsAndStopsSsh() throws Exception {
-        ClusterAccess access = access("plain", secure.url()).with(ApiVersion.V3);
-        BlockingQueue<ClusterView> polls = new LinkedBlockingQueue<>();
+        ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
+        BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
         try (Session session = new Session(access, _ -> {}, polls::add, _ -> {})) {
             assertThat(access.ssh().orElseThrow().open()).isEmpty();
             session.start();
@@ -246,7 +246,7 @@ class SshTunnelIT {
                             && access.ssh().orElseThrow().failure().isEmpty());
             polls.clear();
             while (polls.take().members().stream()
-                    .noneMatch(member -> member.standing().isUp())) {
+                    .noneMatch(member -> member.observedState().isUp())) {
                 assertThat(prompts).hasSize(1);
             }
             assertThat(prompts).hasSize(1);
@@ -302,8 +302,8 @@ class SshTunnelIT {
                 .toList();
     }
 
-    private ClusterAccess access(String host, String url) {
-        return new ClusterAccess(Endpoint.parseList(url), Optional.empty(), Optional.of(tls), AddressMap.NONE)
+    private ConnectionSettings access(String host, String url) {
+        return new ConnectionSettings(Endpoint.parseList(url), Optional.empty(), Optional.of(tls), AddressMap.NONE)
                 .through(tunnels.to(new SshHost(host)));
     }
 
@@ -312,7 +312,7 @@ class SshTunnelIT {
                 api,
                 Endpoint.parseList(url),
                 ClientOptions.defaults()
-                        .withLimits(ClientLimits.defaults().withTimeouts(PATIENCE, PATIENCE))
+                        .withLimits(ClientLimits.defaults().withTimeouts(TIMEOUT, TIMEOUT))
                         .withTls(tls.context())
                         .withTunnel(Optional.of(tunnel)));
     }
@@ -321,11 +321,11 @@ class SshTunnelIT {
         return Write.create(Key.of(key), Bytes.of("1"), new Ttl.Seconds(600));
     }
 
-    private static CheckResult check(ClusterAccess access) throws InterruptedException {
+    private static CheckResult check(ConnectionSettings access) throws InterruptedException {
         return new ConnectionCheck(access, InstantSource.system(), _ -> {}).run();
     }
 
-    private static SshFailure sshFailure(ClusterAccess access) throws InterruptedException {
+    private static SshFailure sshFailure(ConnectionSettings access) throws InterruptedException {
         return ((ConnectionFinding.Ssh) check(access).failure().orElseThrow()).failure();
     }
 }

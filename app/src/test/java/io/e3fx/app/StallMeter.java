@@ -25,17 +25,17 @@ public final class StallMeter {
     private static final long PERIOD_NANOS = 1_000_000;
 
     /** The FX thread's stack is sampled once a wait reaches this, which is well below a noticeable delay. */
-    private static final Duration WORTH_A_LOOK = Duration.ofMillis(25);
+    private static final Duration STACK_SAMPLE_THRESHOLD = Duration.ofMillis(25);
 
     /** The width of a histogram bucket. */
-    private static final long CLASS_NANOS = 100_000;
+    private static final long BUCKET_NANOS = 100_000;
 
     /** The last bucket takes all longer waits: at that point the app has hung, and the exact time is irrelevant. */
-    private static final int CLASSES = (int) (TimeUnit.SECONDS.toNanos(60) / CLASS_NANOS);
+    private static final int BUCKETS = (int) (TimeUnit.SECONDS.toNanos(60) / BUCKET_NANOS);
 
     private static final int FRAMES = 80;
 
-    private final long[] counts = new long[CLASSES];
+    private final long[] counts = new long[BUCKETS];
     private final CountDownLatch started = new CountDownLatch(1);
     private final Thread fxThread;
     private final Thread thread;
@@ -99,13 +99,13 @@ public final class StallMeter {
 
     private void watch(CountDownLatch taken) {
         try {
-            if (taken.await(WORTH_A_LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (taken.await(STACK_SAMPLE_THRESHOLD.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
             }
             long from = System.nanoTime();
             StackTraceElement[] seen = fxThread.getStackTrace();
             taken.await();
-            long waited = System.nanoTime() - from + WORTH_A_LOOK.toNanos();
+            long waited = System.nanoTime() - from + STACK_SAMPLE_THRESHOLD.toNanos();
             if (waited > longestNanos) {
                 where = text(seen);
             }
@@ -117,19 +117,19 @@ public final class StallMeter {
     private void record(long waitedNanos) {
         longestNanos = Math.max(longestNanos, waitedNanos);
         for (long left = waitedNanos; left > 0; left -= PERIOD_NANOS) {
-            counts[(int) Math.min(left / CLASS_NANOS, CLASSES - 1)]++;
+            counts[(int) Math.min(left / BUCKET_NANOS, BUCKETS - 1)]++;
         }
     }
 
     private Stalls stalls() {
         long samples = Arrays.stream(counts).sum();
         long above = samples / 1000;
-        int place = CLASSES - 1;
+        int place = BUCKETS - 1;
         while (place > 0 && above - counts[place] >= 0) {
             above -= counts[place];
             place--;
         }
-        long percentileNanos = Math.min((place + 1) * CLASS_NANOS, longestNanos);
+        long percentileNanos = Math.min((place + 1) * BUCKET_NANOS, longestNanos);
         return new Stalls(samples, Duration.ofNanos(longestNanos), Duration.ofNanos(percentileNanos), where);
     }
 

@@ -16,7 +16,7 @@ class StallMeterTest {
     private static final Duration STALL = Duration.ofMillis(200);
 
     @Test
-    void aStallIsMeasuredWithWhatCausedItAndWeighsWhatItLasts() throws InterruptedException {
+    void recordsStallWithCauseAndWeightsItByDuration() throws InterruptedException {
         StallMeter meter = StallMeter.start();
         CountDownLatch stalled = new CountDownLatch(1);
         Platform.runLater(() -> {
@@ -35,7 +35,7 @@ class StallMeterTest {
     }
 
     @Test
-    void aThreadThatIsIdleAnswersAtOnceAndIsLookedAtEachMillisecond() {
+    void samplesIdleThreadEveryMillisecondWithoutStalls() {
         StallMeter meter = StallMeter.start();
         long end = System.nanoTime() + Duration.ofMillis(200).toNanos();
         while (System.nanoTime() < end) {

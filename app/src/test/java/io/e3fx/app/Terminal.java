@@ -19,7 +19,7 @@ final class Terminal implements AutoCloseable {
     private final BufferedReader screen;
 
     /** The result of a command. */
-    record Answer(int status, String output, String errors) {}
+    record Result(int status, String output, String errors) {}
 
     Terminal(Path folder) throws IOException {
         errors = folder.resolve("errors");
@@ -55,7 +55,7 @@ final class Terminal implements AutoCloseable {
     }
 
     /** Enters a command and waits for it to finish. */
-    Answer type(String line) {
+    Result type(String line) {
         try {
             Files.writeString(errors, "");
             keyboard.write("{ " + line + "\n} < /dev/null; echo \"" + END + "$?\"\n");
@@ -65,7 +65,7 @@ final class Terminal implements AutoCloseable {
                 int end = shown.indexOf(END);
                 if (end >= 0) {
                     output.append(shown, 0, end);
-                    return new Answer(
+                    return new Result(
                             Integer.parseInt(shown.substring(end + END.length())),
                             output.toString().strip(),
                             Files.readString(errors));

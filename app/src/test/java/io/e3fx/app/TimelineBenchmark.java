@@ -4,7 +4,7 @@ import io.e3fx.launcher.cluster.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.timeline.TimelineChart;
 import io.e3fx.launcher.client.ApiVersion;
@@ -76,7 +76,7 @@ class TimelineBenchmark {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
     }
 
@@ -85,8 +85,8 @@ class TimelineBenchmark {
     void underLoad(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
         try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing()) {
-            ClusterAccess access =
-                    ClusterAccess.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
+            ConnectionSettings access =
+                    ConnectionSettings.of(Endpoint.parseList(etcd.url())).with(ApiVersion.V3);
             robot.interact(() -> wiring.window().openRemote(access));
             robot.interact(openTimeline()::fire);
             load();

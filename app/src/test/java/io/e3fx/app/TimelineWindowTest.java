@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.timeline.TimelineChart;
 import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +55,7 @@ class TimelineWindowTest extends KitWindow {
         String killed = view().leader().orElseThrow().name();
         driver.open("overview");
         long drawCount = FxExtension.onFx(chart::drawCount);
-        robot.interact(() -> driver.workspace().members().actions().carryOut(new Order.Kill(killed)));
+        robot.interact(() -> driver.workspace().members().actions().execute(new ClusterCommand.Kill(killed)));
         driver.advance(Duration.ofSeconds(2));
         driver.expect(
                 "a successor",
@@ -78,7 +78,7 @@ class TimelineWindowTest extends KitWindow {
 
         // A failover may be too quick for a gap; a lost quorum is not.
         robot.interact(() ->
-                driver.workspace().members().actions().carryOut(new Order.Isolate(successor, Duration.ofMinutes(5))));
+                driver.workspace().members().actions().execute(new ClusterCommand.Isolate(successor, Duration.ofMinutes(5))));
         driver.advance(Duration.ofSeconds(10));
         driver.expect(
                 "the fault and a gap",
@@ -86,7 +86,7 @@ class TimelineWindowTest extends KitWindow {
         driver.expect(
                 "the command is done",
                 () -> !driver.workspace().members().actions().isBusy());
-        robot.interact(() -> driver.workspace().members().actions().carryOut(new Order.Heal(Optional.empty())));
+        robot.interact(() -> driver.workspace().members().actions().execute(new ClusterCommand.Heal(Optional.empty())));
         driver.advance(Duration.ofSeconds(5));
         driver.expect(
                 "the gap has ended",
@@ -100,7 +100,7 @@ class TimelineWindowTest extends KitWindow {
         assertThat(events().getLast()).isEqualTo(events.getLast());
     }
 
-    private ClusterView view() {
+    private ObservedCluster view() {
         return FxExtension.onFx(
                 () -> driver.workspace().members().clusterProperty().get());
     }

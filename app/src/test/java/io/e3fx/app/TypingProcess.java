@@ -32,7 +32,7 @@ public final class TypingProcess {
         wiring = new Wiring(new Stage(), Optional.of(home), Settings.defaults());
         wiring.window().show();
         wiring.window().openRemote(List.of(Endpoint.parse(url)));
-        Timeline clock = new Timeline(new KeyFrame(Duration.millis(50), _ -> look()));
+        Timeline clock = new Timeline(new KeyFrame(Duration.millis(50), _ -> poll()));
         clock.setCycleCount(Timeline.INDEFINITE);
         clock.play();
     }
@@ -45,7 +45,7 @@ public final class TypingProcess {
                 arguments.length > 3 ? Optional.of(arguments[3]) : Optional.empty()));
     }
 
-    private void look() {
+    private void poll() {
         Workspace page = wiring.window().workspace().orElseThrow();
         page.keys().reveal(Key.of(key));
         EditState state = page.editor().stateProperty().get();

@@ -2,8 +2,8 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Queues;
 import io.e3fx.app.session.Session;
@@ -29,7 +29,7 @@ class V2LoginTest {
     private final TestKit kit = new TestKit();
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
-    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();
     private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
 
     @Test
@@ -38,7 +38,7 @@ class V2LoginTest {
         Credentials root = new Credentials("root", "r");
         try (V2Client admin = new V2Client(endpoints, kit.options().withCredentials(root));
                 Session session = new Session(
-                        ClusterAccess.of(endpoints).in(kit.environment()).as(root, Accounts.UNKNOWN),
+                        ConnectionSettings.of(endpoints).in(kit.environment()).as(root, Accounts.UNKNOWN),
                         updates::add,
                         views::add,
                         requests::add)) {

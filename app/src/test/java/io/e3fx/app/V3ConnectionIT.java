@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.e3fx.app.session.AddressMap;
 import io.e3fx.app.session.CheckResult;
 import io.e3fx.app.session.CheckStep;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
 import io.e3fx.app.session.Session;
@@ -54,7 +54,7 @@ class V3ConnectionIT {
     private Path folder;
 
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
-    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<String> etcdctlFlags = new ArrayList<>();
     private OneMember member;
@@ -72,7 +72,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aQuietWatchStaysOpenAndASilentlyDroppedOneIsNoticed() throws Exception {
+    void keepsIdleWatchOpenAndDetectsSilentDrop() throws Exception {
         start("--grpc-keepalive-min-time=1ms");
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
@@ -108,7 +108,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aGrpcProxyPassesTheCheckAndIsFollowed() throws Exception {
+    void connectsAndWatchesThroughGrpcProxy() throws Exception {
         start();
         String address = "127.0.0.1:" + FreePorts.next();
         Process proxy = new ProcessBuilder(
@@ -125,7 +125,7 @@ class V3ConnectionIT {
         closeLater(proxy::destroyForcibly);
         etcdctlFlags.set(0, "--endpoints=" + address);
         etcdctl("put /a 1");
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(address)).with(ApiVersion.V3);
+        ConnectionSettings access = ConnectionSettings.of(Endpoint.parseList(address)).with(ApiVersion.V3);
 
         assertPassesTheCheck(access);
         open(access).start();
@@ -136,12 +136,12 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aPortThatServesOnlyGrpcPassesTheCheckAndIsFollowed() throws Exception {
+    void connectsAndWatchesOnGrpcOnlyPort() throws Exception {
         start();
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
         proxy.acceptOnlyHttp2();
-        ClusterAccess access = ClusterAccess.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
+        ConnectionSettings access = ConnectionSettings.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
 
         assertPassesTheCheck(access);
         open(access).start();
@@ -156,7 +156,7 @@ class V3ConnectionIT {
         proxy.cut();
         next(WatchUpdate.Stale.class);
         etcdctl("put /a/missed 1", "put /elsewhere 1");
-        proxy.mend();
+        proxy.restore();
 
         next(WatchUpdate.CatchingUp.class);
         List<String> changed = new ArrayList<>();
@@ -174,7 +174,7 @@ class V3ConnectionIT {
         proxy.cut();
         next(WatchUpdate.Stale.class);
         etcdctl("put /elsewhere 1");
-        proxy.mend();
+        proxy.restore();
 
         next(WatchUpdate.CatchingUp.class);
         assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(3);
@@ -187,7 +187,7 @@ class V3ConnectionIT {
         etcdctlFlags.add("--endpoints=" + member.url());
         proxy.connect(member.port());
         etcdctl("put /a/k v");
-        Session session = open(ClusterAccess.of(Endpoint.parseList(proxy.url()))
+        Session session = open(ConnectionSettings.of(Endpoint.parseList(proxy.url()))
                 .with(ApiVersion.V3)
                 .startingAt(Key.of("/a")));
         assertThat(session.keys().read(Key.of("/a")).node()).isPresent();
@@ -209,7 +209,7 @@ class V3ConnectionIT {
                 "get",
                 "k"));
         TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
-        ClusterAccess access = access(Optional.empty(), Optional.of(ClusterAccess.Tls.read(unverified, "")));
+        ConnectionSettings access = access(Optional.empty(), Optional.of(ConnectionSettings.Tls.read(unverified, "")));
         V3Client client = closeLater(
                 new V3Client(access.endpoints(), ClientOptions.defaults().withTls(unverified.context())));
 
@@ -234,13 +234,13 @@ class V3ConnectionIT {
                 "--cert=" + files.file("client.crt"),
                 "--key=" + files.file("client.key")));
         addUser("client");
-        ClusterAccess.Tls tls = ClusterAccess.Tls.read(
+        ConnectionSettings.Tls tls = ConnectionSettings.Tls.read(
                 new TlsFiles(
                         Optional.of(files.file("ca.crt")),
                         Optional.of(files.file("client.crt")),
                         Optional.of(files.file("client.key"))),
                 "");
-        ClusterAccess access = access(Optional.empty(), Optional.of(tls));
+        ConnectionSettings access = access(Optional.empty(), Optional.of(tls));
         Session session = open(access);
         assertThat(keys(session)).as("while auth is disabled").containsExactly("/a/k", "/b/k");
 
@@ -277,15 +277,15 @@ class V3ConnectionIT {
                 "role grant-permission r --prefix read /a/");
     }
 
-    private ClusterAccess access(Optional<Credentials> user, Optional<ClusterAccess.Tls> tls) {
-        return new ClusterAccess(Endpoint.parseList(member.url()), user, tls, AddressMap.NONE).with(ApiVersion.V3);
+    private ConnectionSettings access(Optional<Credentials> user, Optional<ConnectionSettings.Tls> tls) {
+        return new ConnectionSettings(Endpoint.parseList(member.url()), user, tls, AddressMap.NONE).with(ApiVersion.V3);
     }
 
-    private Session open(ClusterAccess access) {
+    private Session open(ConnectionSettings access) {
         return closeLater(new Session(access, updates::add, views::add, _ -> {}));
     }
 
-    private static void assertPassesTheCheck(ClusterAccess access) throws InterruptedException {
+    private static void assertPassesTheCheck(ConnectionSettings access) throws InterruptedException {
         CheckResult result = new ConnectionCheck(access, InstantSource.system(), _ -> {}).run();
         assertThat(result.api()).as("%s", result).contains(ApiVersion.V3);
         assertThat(result.step(CheckStep.AUTH)).as("%s", result).containsInstanceOf(CheckResult.Step.Passed.class);

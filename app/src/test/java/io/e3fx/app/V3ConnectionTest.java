@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.CheckResult;
 import io.e3fx.app.session.CheckStep;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.LoggedRequest;
@@ -53,7 +53,7 @@ class V3ConnectionTest {
 
     private final TestCluster cluster = kit.cluster();
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
-    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();
     private final Queue<LoggedRequest> requests = new ConcurrentLinkedQueue<>();
 
     @AutoClose
@@ -62,7 +62,7 @@ class V3ConnectionTest {
     @Test
     void aLearnerAmongTheEndpointsIsSkipped() throws Exception {
         Endpoint voter = cluster.endpoints().getFirst();
-        ClusterAccess access = ClusterAccess.of(List.of(cluster.addLearner().endpoint(), voter))
+        ConnectionSettings access = ConnectionSettings.of(List.of(cluster.addLearner().endpoint(), voter))
                 .in(kit.environment())
                 .with(ApiVersion.V3);
         assertPassesTheCheck(access);
@@ -74,7 +74,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void theViewIsReloadedAfterAnOutageBecauseTheClusterMayHaveBeenRestored() throws Exception {
+    void reloadsAfterOutageInCaseClusterWasRestored() throws Exception {
         cluster.put("/a/k", "v");
         open(access().startingAt(Key.of("/a"))).start();
         next(WatchUpdate.Live.class);
@@ -101,12 +101,12 @@ class V3ConnectionTest {
     }
 
     @Test
-    void theWritableKeysAreThoseOfTheRolesEvenIfAllKeysAreReadable() throws Exception {
+    void derivesWritableKeysFromRolesEvenIfAllAreReadable() throws Exception {
         Session session = openAs(PASSWORD);
-        apply(new AccountChange.Allow("u", reading("")));
-        apply(new AccountChange.Allow(
+        apply(new AccountChange.GrantPermission("u", reading("")));
+        apply(new AccountChange.GrantPermission(
                 "u", new Permission(new Permission.Keys.Prefix(Bytes.of("/b/c/")), Permission.Access.WRITE)));
-        apply(new AccountChange.Allow(
+        apply(new AccountChange.GrantPermission(
                 "u", new Permission(new Permission.Keys.Key(Bytes.of("/a/k")), Permission.Access.READ_WRITE)));
 
         WritableKeys writable = session.accounts().orElseThrow().writableKeys();
@@ -121,7 +121,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void aRefreshPicksUpChangedPermissionsAndAForbiddenKeyIsNotReportedAsMissing() throws Exception {
+    void refreshAppliesNewPermissionsAndDistinguishesDeniedFromMissing() throws Exception {
         Session session = openAs(PASSWORD);
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
@@ -131,8 +131,8 @@ class V3ConnectionTest {
                         EtcdException.class,
                         failure -> assertThat(failure.reason()).isEqualTo(Reason.PERMISSION_DENIED));
 
-        apply(new AccountChange.Allow("u", reading("/b/")));
-        apply(new AccountChange.Forbid("u", reading("/a/")));
+        apply(new AccountChange.GrantPermission("u", reading("/b/")));
+        apply(new AccountChange.RevokePermission("u", reading("/a/")));
 
         assertThat(keys(session)).containsExactly("/b/k");
         next(WatchUpdate.Live.class);
@@ -145,7 +145,7 @@ class V3ConnectionTest {
         Session session = openAs(PASSWORD);
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
-        apply(new AccountChange.Allow("u", reading("/b/")));
+        apply(new AccountChange.GrantPermission("u", reading("/b/")));
         // Setting a password invalidates the user's tokens.
         apply(new AccountChange.SetPassword(new Credentials("u", PASSWORD)));
         assertThat(session.keys().read(Key.of("/a/k")).node()).isPresent();
@@ -158,18 +158,18 @@ class V3ConnectionTest {
     }
 
     @Test
-    void aDeniedReadDoesNotTurnOffTheProtectionOfKubernetesKeys() throws Exception {
+    void deniedReadDoesNotDisableKubernetesGuard() throws Exception {
         Session session = openAs(PASSWORD);
         cluster.put("/registry/pods/a", "k8s:enc:aescbc:v1:key1:x");
-        apply(new AccountChange.Allow("u", reading("/registry/")));
+        apply(new AccountChange.GrantPermission("u", reading("/registry/")));
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).contains("/registry/pods/a");
 
-        apply(new AccountChange.Forbid("u", reading("/registry/")));
+        apply(new AccountChange.RevokePermission("u", reading("/registry/")));
         KubernetesGuard guard = new KubernetesGuard(session.sampler(), () -> {});
         assertThatThrownBy(() -> guard.check(List.of(), List.of())).isInstanceOf(EtcdException.class);
 
-        apply(new AccountChange.Allow("u", reading("/registry/")));
+        apply(new AccountChange.GrantPermission("u", reading("/registry/")));
         assertThatThrownBy(() -> guard.check(List.of(), List.of())).isInstanceOf(EtcdException.class);
         assertThat(guard.state()).isEqualTo(KubernetesGuard.State.GUARDING);
     }
@@ -194,7 +194,7 @@ class V3ConnectionTest {
         assertThat(requests).as("one login each for actions and polls").hasSize(2);
     }
 
-    private void assertPassesTheCheck(ClusterAccess access) {
+    private void assertPassesTheCheck(ConnectionSettings access) {
         CheckResult result = kit.clock().call(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
         assertThat(result.api()).as("%s", result).contains(ApiVersion.V3);
         assertThat(result.step(CheckStep.AUTH)).as("%s", result).containsInstanceOf(CheckResult.Step.Passed.class);
@@ -225,7 +225,7 @@ class V3ConnectionTest {
         cluster.put("/b/k", "v");
         cluster.addUser("u");
         cluster.enableAuth();
-        apply(new AccountChange.Allow("u", reading("/a/")));
+        apply(new AccountChange.GrantPermission("u", reading("/a/")));
     }
 
     private static Permission reading(String prefix) {
@@ -236,8 +236,8 @@ class V3ConnectionTest {
         cluster.otherClient(ApiVersion.V3).accounts().apply(change);
     }
 
-    private ClusterAccess access() {
-        return ClusterAccess.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3);
+    private ConnectionSettings access() {
+        return ConnectionSettings.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3);
     }
 
     private Session openAs(String password) throws Exception {
@@ -247,7 +247,7 @@ class V3ConnectionTest {
         return opened;
     }
 
-    private Session open(ClusterAccess access) {
+    private Session open(ConnectionSettings access) {
         opened = new Session(access, updates::add, views::add, requests::add);
         return opened;
     }

@@ -19,21 +19,21 @@ public record V3Curl(String url, List<String> options) {
     private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]*)\"");
 
     public void put(String key, String value) {
-        ask("kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value)));
+        call("kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value)));
     }
 
     /** The key's value; empty if there is none. */
     public String get(String key) {
-        Matcher value = VALUE.matcher(ask("kv/range", "{\"key\":\"%s\"}".formatted(base64(key))));
+        Matcher value = VALUE.matcher(call("kv/range", "{\"key\":\"%s\"}".formatted(base64(key))));
         return value.find() ? new String(Base64.getDecoder().decode(value.group(1)), UTF_8) : "";
     }
 
-    public String ask(String method, String question) {
+    public String call(String method, String request) {
         List<String> arguments = new ArrayList<>(options);
-        arguments.addAll(List.of(url + "/v3/" + method, "-d", question));
-        String answer = ProcessDriver.curl(arguments.toArray(String[]::new));
-        assertThat(answer).startsWith("{");
-        return answer;
+        arguments.addAll(List.of(url + "/v3/" + method, "-d", request));
+        String response = ProcessDriver.curl(arguments.toArray(String[]::new));
+        assertThat(response).startsWith("{");
+        return response;
     }
 
     public static String base64(String text) {

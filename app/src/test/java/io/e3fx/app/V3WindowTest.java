@@ -178,7 +178,7 @@ class V3WindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("done", () -> driver.showsPartly("Compacted up to revision 3. Defragment"));
-        assertThat(ask("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
+        assertThat(callKv("range", "{\"key\":\"%s\",\"revision\":\"2\"}".formatted(V3Curl.base64("/app/greeting"))))
                 .contains("compacted");
         driver.click("#maintenance-DEFRAGMENT");
         driver.click("#dialog-action");
@@ -318,7 +318,7 @@ class V3WindowTest extends KitWindow {
 
     @Test
     void editsABinaryValueLosslessly() {
-        ask("put", "{\"key\":\"%s\",\"value\":\"/wD+YQ==\"}".formatted(V3Curl.base64("/bytes")));
+        callKv("put", "{\"key\":\"%s\",\"value\":\"/wD+YQ==\"}".formatted(V3Curl.base64("/bytes")));
         connect();
         driver.reveal("/bytes");
         driver.expect(
@@ -328,7 +328,7 @@ class V3WindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.END);
         driver.type(" 0a");
         driver.click("#save");
-        assertThat(ask("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes"))))
+        assertThat(callKv("range", "{\"key\":\"%s\"}".formatted(V3Curl.base64("/bytes"))))
                 .contains("/wD+YQo=");
     }
 

@@ -2,7 +2,7 @@ package io.e3fx.app;
 
 import io.e3fx.app.events.EventsTool;
 import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -75,20 +75,20 @@ class WindowBenchmark {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
         client.close();
         member.close();
     }
 
     @Test
-    void aDirectoryOf100000KeysInTheWindow() throws Exception {
+    void oneV2DirectoryOf100000Keys() throws Exception {
         client = new V2Client(Endpoint.parseList(member.url()));
         measure(ApiVersion.V2);
     }
 
     @Test
-    void tenDirectoriesOf10000KeysOfTheV3ApiInTheWindow() throws Exception {
+    void tenV3DirectoriesOf10000Keys() throws Exception {
         client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
         directories = IntStream.range(0, 10).mapToObj("/big/d%d"::formatted).toList();
         measure(ApiVersion.V3);
@@ -101,13 +101,13 @@ class WindowBenchmark {
         write(KEYS, Integer.MAX_VALUE);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
-        ClusterAccess access =
-                ClusterAccess.of(Endpoint.parseList(member.url())).with(api);
+        ConnectionSettings access =
+                ConnectionSettings.of(Endpoint.parseList(member.url())).with(api);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.await("live", LONG, () -> driver.shows("Live"));
         print("the window on a member, until it is followed", meter.stop());
 
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         meter = StallMeter.start();
         driver.reveal("/big");
         driver.robot()
@@ -119,7 +119,7 @@ class WindowBenchmark {
         Stalls reading = meter.stop();
         print(
                 "%,d keys in %d directories, read in %.1f s"
-                        .formatted(KEYS, directories.size(), (System.nanoTime() - began) / 1e9),
+                        .formatted(KEYS, directories.size(), (System.nanoTime() - startedAt) / 1e9),
                 reading);
         System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
@@ -141,20 +141,20 @@ class WindowBenchmark {
 
     private void storm(String what) throws Exception {
         StallMeter meter = StallMeter.start();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         write((int) (STORM.toSeconds() * EVENTS_PER_SECOND), EVENTS_PER_SECOND);
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls storm = meter.stop();
         print(
                 "%s, %.0f each second for %.0f s"
                         .formatted(what, STORM.toSeconds() * EVENTS_PER_SECOND / seconds, seconds),
                 storm);
-        began = System.nanoTime();
+        startedAt = System.nanoTime();
         String last = "the last of " + what;
         Writes.applied(client, Write.put(Key.of(key(KEYS / 2)), Bytes.of(last), Ttl.NONE));
         driver.reveal(key(KEYS / 2));
         driver.await("the last change", LONG, () -> value().equals(last));
-        System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - began) / 1e6);
+        System.out.printf("  the last change is seen after %.0f ms%n", (System.nanoTime() - startedAt) / 1e6);
     }
 
     private String key(int number) {
@@ -193,12 +193,12 @@ class WindowBenchmark {
     private void write(int count, int perSecond) throws InterruptedException {
         AtomicInteger next = new AtomicInteger();
         AtomicInteger failed = new AtomicInteger();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int writer = 0; writer < WRITERS; writer++) {
                 writers.execute(() -> {
                     for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
-                        long due = began + (long) (number * 1e9 / perSecond);
+                        long due = startedAt + (long) (number * 1e9 / perSecond);
                         LockSupport.parkNanos(due - System.nanoTime());
                         if (!set(number)) {
                             failed.incrementAndGet();

@@ -72,13 +72,13 @@ class WindowOnDisplay {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void tearDown() throws InterruptedException {
         driver.close();
         member.close();
     }
 
     @Test
-    void aValueGoesToTheClipboardOfTheSystem() {
+    void copiesValueToSystemClipboard() {
         driver.click("#key-tree");
         driver.reveal("/from/key");
         driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.C);
@@ -90,7 +90,7 @@ class WindowOnDisplay {
     }
 
     @Test
-    void aKeyIsDraggedOntoADirectoryMovedThereAndTakenBack() throws Exception {
+    void movesKeyByDraggingAndUndoesIt() throws Exception {
         drag(driver.label("key"), driver.label("/to"));
         driver.awaitCluster("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
         driver.awaitCluster("and only there", () -> read("/from/key").contains("\"errorCode\":100"));
@@ -99,7 +99,7 @@ class WindowOnDisplay {
     }
 
     @Test
-    void aKeyThatIsDraggedWithControlHeldIsCopied() throws Exception {
+    void controlDragCopiesKey() throws Exception {
         driver.robot().press(KeyCode.CONTROL);
         drag(driver.label("key"), driver.label("/to"));
         driver.robot().release(KeyCode.CONTROL);
@@ -109,7 +109,7 @@ class WindowOnDisplay {
     }
 
     @Test
-    void aFileIsDraggedFromAnotherWindowIntoADirectory() throws Exception {
+    void importsFileDraggedFromAnotherWindow() throws Exception {
         Path file = Files.writeString(home.resolve("motd.txt"), "be kind");
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
@@ -118,7 +118,7 @@ class WindowOnDisplay {
     }
 
     @Test
-    void aKeyIsDraggedOutAsAFile() throws Exception {
+    void dragsKeyOutAsFile() throws Exception {
         Label target = new Label("drop it here");
         List<String> dropped = new CopyOnWriteArrayList<>();
         target.setOnDragOver(drag -> drag.acceptTransferModes(TransferMode.COPY));
@@ -151,7 +151,7 @@ class WindowOnDisplay {
 
     /** The test display has no compositor, so transparent areas appear white. */
     @Test
-    void nothingOfAMenusWindowIsTransparent() {
+    void menuPopupIsOpaque() {
         driver.robot().clickOn("File");
         ContextMenu menu = Window.getWindows().stream()
                 .filter(ContextMenu.class::isInstance)
@@ -196,11 +196,11 @@ class WindowOnDisplay {
         drag(middle(from), middle(to));
     }
 
-    private void drag(Point2D start, Point2D end) throws InterruptedException {
+    private void drag(Point2D start, Point2D tearDown) throws InterruptedException {
         driver.robot().moveTo(start).press(MouseButton.PRIMARY);
         Frames.await(20);
         for (int step = 1; step <= STEPS; step++) {
-            driver.robot().moveTo(start.interpolate(end, (double) step / STEPS));
+            driver.robot().moveTo(start.interpolate(tearDown, (double) step / STEPS));
             Frames.await(2);
         }
         Frames.await(10);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.session.AddressMap;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
@@ -15,7 +15,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
@@ -57,7 +57,7 @@ class WriteProbeIT {
 
     private static void check(OneMember member) throws Exception {
         List<Endpoint> endpoints = Endpoint.parseList(member.url());
-        ClusterAccess anonymous = ClusterAccess.of(endpoints).with(ApiVersion.V3);
+        ConnectionSettings anonymous = ConnectionSettings.of(endpoints).with(ApiVersion.V3);
         try (V3Client root =
                 new V3Client(endpoints, ClientOptions.defaults().withCredentials(new Credentials("root", "pw")))) {
             assertCommits(anonymous, root);
@@ -83,13 +83,13 @@ class WriteProbeIT {
         }
         try (V3Client root =
                 new V3Client(endpoints, ClientOptions.defaults().withCredentials(new Credentials("root", "pw")))) {
-            ClusterAccess reader = new ClusterAccess(
+            ConnectionSettings reader = new ConnectionSettings(
                             endpoints, Optional.of(new Credentials("ann", "pw")), Optional.empty(), AddressMap.NONE)
                     .with(ApiVersion.V3);
             assertCommits(reader, root);
 
             var _ = root.calls()
-                    .ask(
+                    .call(
                             V3Method.ALARM,
                             AlarmRequest.newBuilder()
                                     .setAction(AlarmRequest.AlarmAction.ACTIVATE)
@@ -102,7 +102,7 @@ class WriteProbeIT {
         }
     }
 
-    private static void assertCommits(ClusterAccess access, V3Client root) throws Exception {
+    private static void assertCommits(ConnectionSettings access, V3Client root) throws Exception {
         Reply<MemberStats> before = root.stats();
         assertThat(probe(access)).isEmpty();
         Reply<MemberStats> after = root.stats();
@@ -113,7 +113,7 @@ class WriteProbeIT {
     }
 
     /** Returns the failures. */
-    private static List<EtcdException> probe(ClusterAccess access) throws Exception {
+    private static List<EtcdException> probe(ConnectionSettings access) throws Exception {
         List<LoggedRequest> logged = new CopyOnWriteArrayList<>();
         List<EtcdException> failures = new ArrayList<>();
         try (Session session = new Session(access, _ -> {}, _ -> {}, logged::add)) {
@@ -140,7 +140,7 @@ class WriteProbeIT {
                         .send(session.access().endpoints().getFirst());
                 return Optional.empty();
             } catch (EtcdException failure) {
-                if (failure instanceof RefusedException || System.nanoTime() - deadline > 0) {
+                if (failure instanceof RejectedException || System.nanoTime() - deadline > 0) {
                     return Optional.of(failure);
                 }
             }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class AppIconTest {
 
     @Test
-    void eachPictureHasTheSizeOfItsName() throws IOException {
+    void eachImageHasItsNominalSize() throws IOException {
         for (int size : AppIcon.SIZES_PIXELS) {
             BufferedImage picture = read(size);
             assertThat(picture.getWidth()).isEqualTo(size);

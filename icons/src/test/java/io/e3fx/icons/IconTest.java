@@ -13,7 +13,7 @@ class IconTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyGlyphStaysInsideItsGridWithItsLines(Icon icon) {
+    void everyGlyphFitsGridIncludingStrokes(Icon icon) {
         assertThat(icon.lineData() + icon.solidData()).isNotEmpty();
         assertInside(icon.lineData(), Icon.LINE_UNITS / 2);
         assertInside(icon.solidData(), 0);
@@ -33,7 +33,7 @@ class IconTest {
     }
 
     @Test
-    void aViewThatShowsAnotherGlyphIsAsOneMadeForIt() {
+    void changingGlyphMatchesNewView() {
         IconView changed = new IconView(Icon.KEY);
         changed.show(Icon.DIRECTORY);
         IconView made = new IconView(Icon.DIRECTORY);

@@ -48,7 +48,7 @@ class ArchitectureTest {
             .mayOnlyAccessLayers("cluster", "client", "bench", "experiment", "usage");
 
     @ArchTest
-    static final ArchRule clientsKnowWhatTheyHaveInCommonAndNotEachOther = layeredArchitecture()
+    static final ArchRule clientsDependOnlyOnSharedCode = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .layer("common")
             .definedBy("io.e3fx.launcher.client")
@@ -84,13 +84,13 @@ class ArchitectureTest {
             slices().matching("io.e3fx.launcher.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule nothingKnowsTheNodeOrTheApp = noClasses()
+    static final ArchRule nothingDependsOnNodeOrApp = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.e3fx.node..", "io.e3fx.app..", "javafx..");
 
     @ArchTest
-    static final ArchRule onlyTheCommandLineKnowsPicocli = noClasses()
+    static final ArchRule onlyCommandLineUsesPicocli = noClasses()
             .that()
             .resideOutsideOfPackage("io.e3fx.launcher.cli..")
             .should()
@@ -98,7 +98,7 @@ class ArchitectureTest {
             .resideInAPackage("picocli..");
 
     @ArchTest
-    static final ArchRule onlyTheClientSpeaksHttp = noClasses()
+    static final ArchRule onlyClientUsesHttp = noClasses()
             .that()
             .resideOutsideOfPackage("io.e3fx.launcher.client..")
             .should()

@@ -14,19 +14,19 @@ import java.util.OptionalLong;
  */
 final class AutoCompaction {
     /** The history may exceed the retention by a tenth, so that not every write triggers a compaction. */
-    private static final int SLACK_PART = 10;
+    private static final int SLACK_DIVISOR = 10;
 
     /** History below 1% of the quota is retained; otherwise a nearly full store would cancel every lagging watch. */
-    private static final int MIN_GAIN_PART = 100;
+    private static final int MIN_GAIN_DIVISOR = 100;
 
     private final Retention retention;
-    private final Deque<Look> looks = new ArrayDeque<>();
+    private final Deque<Sample> samples = new ArrayDeque<>();
 
     /** The newest revision that is known to be too old. */
     private long oldRevision;
 
     /** The current revision at a point in time. */
-    private record Look(long nanos, long revision) {}
+    private record Sample(long nanos, long revision) {}
 
     AutoCompaction(Retention retention) {
         this.retention = retention;
@@ -59,8 +59,8 @@ final class AutoCompaction {
         return switch (rule) {
             case Retention.Everything _ -> 0;
             case Retention.Revisions(long count) ->
-                revision - compacted - count > count / SLACK_PART ? revision - count : compacted;
-            case Retention.Period(Duration length) -> newestBefore(length.toNanos(), new Look(nanos, revision));
+                revision - compacted - count > count / SLACK_DIVISOR ? revision - count : compacted;
+            case Retention.Period(Duration length) -> newestBefore(length.toNanos(), new Sample(nanos, revision));
             case Retention.WithinQuota(Retention atMost) -> tooOld(atMost, keyspace, nanos);
         };
     }
@@ -69,19 +69,19 @@ final class AutoCompaction {
     private static boolean fillsQuota(V3Store store, long quotaBytes) {
         Keyspace keyspace = store.keyspace();
         long freeBytes = quotaBytes - store.bytes();
-        return !keyspace.isSweepLeft()
+        return !keyspace.needsSweep()
                 && freeBytes < quotaBytes / 4
-                && keyspace.bytes() - keyspace.liveBytes() > Math.max(freeBytes, quotaBytes / MIN_GAIN_PART);
+                && keyspace.bytes() - keyspace.liveBytes() > Math.max(freeBytes, quotaBytes / MIN_GAIN_DIVISOR);
     }
 
     /** Returns the newest sampled revision that is at least {@code lengthNanos} old. */
-    private long newestBefore(long lengthNanos, Look now) {
-        if (looks.isEmpty() || now.nanos() - looks.getLast().nanos() >= lengthNanos / SLACK_PART) {
-            looks.add(now);
+    private long newestBefore(long lengthNanos, Sample now) {
+        if (samples.isEmpty() || now.nanos() - samples.getLast().nanos() >= lengthNanos / SLACK_DIVISOR) {
+            samples.add(now);
         }
         long old = oldRevision;
-        while (!looks.isEmpty() && now.nanos() - looks.getFirst().nanos() >= lengthNanos) {
-            old = looks.removeFirst().revision();
+        while (!samples.isEmpty() && now.nanos() - samples.getFirst().nanos() >= lengthNanos) {
+            old = samples.removeFirst().revision();
         }
         return old;
     }

@@ -7,7 +7,7 @@ import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.ClusterInfoCodec;
-import io.e3fx.node.raft.PeerQuestions;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.storage.DataFolder;
 import io.e3fx.node.storage.Identity;
 import java.io.IOException;
@@ -29,14 +29,14 @@ import java.util.stream.Collectors;
  * Queries the peers on a member's first start. An initial member verifies that it has not already bootstrapped with a
  * data directory that was since lost; a joining member learns its ID. Error messages match etcd's.
  *
- * @param ask fetches the cluster info from the given peers, with a timeout per peer
+ * @param fetch fetches the cluster info from the given peers, with a timeout per peer
  */
-record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> ask) {
+record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> fetch) {
     /** The timeout for a busy peer, as in etcd. Connecting to a stopped peer fails immediately. */
-    private static final Duration MOST = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    static Bootstrap overTheNetwork(PeerQuestions questions) {
-        return new Bootstrap(questions::tell);
+    static Bootstrap overTheNetwork(StartupRequests requests) {
+        return new Bootstrap(requests::fetchClusterInfo);
     }
 
     /**
@@ -45,35 +45,35 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
      * @throws RemovedException if the member has been removed
      * @throws IOException if the member has already started with another data directory
      */
-    DataFolder.BootstrapResult found(Identity identity) throws IOException {
+    DataFolder.BootstrapResult bootstrapNew(Identity identity) throws IOException {
         MemberId id = identity.memberId();
-        Membership founding = identity.founding();
-        List<MemberUrl> others = founding.members().stream()
+        Membership initialMembership = identity.initialMembership();
+        List<MemberUrl> others = initialMembership.members().stream()
                 .filter(member -> !member.id().equals(id))
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
-        Set<String> here =
-                places(founding.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
-        for (ClusterInfo told : ask.apply(others, MOST)) {
-            if (told.membership().clusterId().equals(founding.clusterId())) {
-                checkIsNew(told, id);
+        Set<String> ownAddresses =
+                addresses(initialMembership.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
+        for (ClusterInfo info : fetch.apply(others, TIMEOUT)) {
+            if (info.membership().clusterId().equals(initialMembership.clusterId())) {
+                checkIsNew(info, id);
             }
             // The ID of a member that changed its URLs or joined later cannot be derived from the flags.
-            for (ClusterMember member : told.membership().members()) {
-                if (places(member.peerUrls()).equals(here)) {
-                    checkIsNew(told, member.id());
+            for (ClusterMember member : info.membership().members()) {
+                if (addresses(member.peerUrls()).equals(ownAddresses)) {
+                    checkIsNew(info, member.id());
                 }
             }
         }
         return new DataFolder.BootstrapResult(identity, Optional.empty());
     }
 
-    private static void checkIsNew(ClusterInfo told, MemberId id) throws IOException {
-        if (told.membership().removed().contains(id)) {
+    private static void checkIsNew(ClusterInfo info, MemberId id) throws IOException {
+        if (info.membership().removed().contains(id)) {
             throw new RemovedException();
         }
-        if (told.membership().member(id).flatMap(ClusterMember::data).isPresent()
-                || told.met().containsKey(id)) {
+        if (info.membership().member(id).flatMap(ClusterMember::data).isPresent()
+                || info.seenDataIds().containsKey(id)) {
             throw new IOException(
                     "member " + id + " has already been bootstrapped: its votes are recorded in another data directory,"
                             + " and it must not rejoin without them. Remove the member and add it again");
@@ -93,14 +93,14 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                 .filter(member -> !member.getKey().equals(name))
                 .flatMap(member -> member.getValue().stream())
                 .toList();
-        ClusterInfo newest = ask.apply(others, MOST).stream()
+        ClusterInfo newest = fetch.apply(others, TIMEOUT).stream()
                 .max(Comparator.comparingLong(ClusterInfo::raftIndex))
                 .orElseThrow(
                         () -> new IOException("cannot fetch cluster info from peer urls: could not retrieve cluster"
                                 + " information from the given URLs"));
         MemberId id = matched(newest.membership(), name, initial);
         checkIsNew(newest, id);
-        Identity identity = new Identity(name, newest.founders(), Optional.of(id), data, 0);
+        Identity identity = new Identity(name, newest.initialMembers(), Optional.of(id), data, 0);
         return new DataFolder.BootstrapResult(identity, Optional.of(ClusterInfoCodec.encode(newest)));
     }
 
@@ -112,9 +112,9 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         }
         Optional<MemberId> self = Optional.empty();
         for (ClusterMember member : membership.members()) {
-            Set<String> places = places(member.peerUrls());
+            Set<String> addresses = addresses(member.peerUrls());
             Optional<String> named = initial.entrySet().stream()
-                    .filter(entry -> places(entry.getValue()).equals(places))
+                    .filter(entry -> addresses(entry.getValue()).equals(addresses))
                     .map(Map.Entry::getKey)
                     .findFirst();
             if (named.isEmpty()) {
@@ -133,7 +133,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
         return self.orElseThrow(() -> invalid(membership, "no member has the URLs of " + name));
     }
 
-    private static IOException invalid(Membership membership, String why) {
+    private static IOException invalid(Membership membership, String reason) {
         String members = membership.members().stream()
                 .map(member -> "&{ID:%s RaftAttributes:{PeerURLs:%s IsLearner:%s} Attributes:{Name:%s ClientURLs:%s}}"
                         .formatted(
@@ -144,7 +144,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                                 texts(member.clientUrls())))
                 .collect(Collectors.joining(" "));
         return new IOException("error validating peerURLs {ClusterID:%s Members:[%s] RemovedMemberIDs:[]}: %s"
-                .formatted(membership.clusterId(), members, why));
+                .formatted(membership.clusterId(), members, reason));
     }
 
     private static String texts(List<MemberUrl> urls) {
@@ -152,11 +152,11 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
     }
 
     /** Resolves URLs to addresses, so that aliases of a host compare equal, as in etcd. */
-    private static Set<String> places(List<MemberUrl> urls) {
-        return urls.stream().map(Bootstrap::place).collect(Collectors.toCollection(TreeSet::new));
+    private static Set<String> addresses(List<MemberUrl> urls) {
+        return urls.stream().map(Bootstrap::address).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static String place(MemberUrl url) {
+    private static String address(MemberUrl url) {
         try {
             return InetAddress.getByName(url.host()).getHostAddress() + ":" + url.port();
         } catch (UnknownHostException e) {

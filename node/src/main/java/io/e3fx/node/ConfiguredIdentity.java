@@ -1,7 +1,7 @@
 package io.e3fx.node;
 
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.config.ConfigException;
@@ -32,30 +32,30 @@ record ConfiguredIdentity(NodeConfig config, Bootstrap bootstrap) implements Dat
                 case EXISTING ->
                     bootstrap.join(
                             config.name(), memberUrls(config.cluster().initial().runningPeerUrlsByName()), data);
-                case NEW -> bootstrap.found(founder(data));
+                case NEW -> bootstrap.bootstrapNew(initialMember(data));
             };
         } catch (ConfigException e) {
             throw new IOException(e.line(), e);
         }
     }
 
-    private Identity founder(DataId data) throws ConfigException {
-        Founders founders = new Founders(config.cluster().token(), founders());
-        return new Identity(config.name(), founders, Optional.empty(), data, 0);
+    private Identity initialMember(DataId data) throws ConfigException {
+        InitialMembers initialMembers = new InitialMembers(config.cluster().token(), initialMembers());
+        return new Identity(config.name(), initialMembers, Optional.empty(), data, 0);
     }
 
     @Override
     public Optional<MemberId> memberId() {
         try {
-            return Optional.ofNullable(founders().get(config.name()))
-                    .map(urls -> MemberId.founding(urls, config.cluster().token()));
+            return Optional.ofNullable(initialMembers().get(config.name()))
+                    .map(urls -> MemberId.initial(urls, config.cluster().token()));
         } catch (ConfigException e) {
             // etcd ignores these flags on a restart, so an invalid value is not an error.
             return Optional.empty();
         }
     }
 
-    private SortedMap<String, List<MemberUrl>> founders() throws ConfigException {
+    private SortedMap<String, List<MemberUrl>> initialMembers() throws ConfigException {
         return memberUrls(config.cluster().initial().peerUrlsByName());
     }
 

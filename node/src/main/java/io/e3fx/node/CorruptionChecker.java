@@ -166,7 +166,7 @@ final class CorruptionChecker implements AutoCloseable {
             Alarm alarm = new Alarm(member, Alarm.Kind.CORRUPT);
             if (!consensus.applied().state().v3().spaceQuota().alarms().contains(alarm)) {
                 log.error("members have different data {}", hashes.text());
-                var _ = consensus.propose(new Command.OfV3<>(new V3Request.Arm(alarm), clock.instant()));
+                var _ = consensus.propose(new Command.V3Operation<>(new V3Request.Arm(alarm), clock.instant()));
             }
         }
     }

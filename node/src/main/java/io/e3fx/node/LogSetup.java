@@ -61,7 +61,7 @@ final class LogSetup {
                         case LogOutput.File(Path path) -> appending(path);
                     });
         }
-        return new PrintStream(new Several(streams), true, StandardCharsets.UTF_8);
+        return new PrintStream(new TeeOutputStream(streams), true, StandardCharsets.UTF_8);
     }
 
     private static OutputStream appending(Path path) throws IOException {
@@ -74,10 +74,10 @@ final class LogSetup {
     }
 
     /** Writes to several streams; a failure of one stream does not affect the others. */
-    private static final class Several extends OutputStream {
+    private static final class TeeOutputStream extends OutputStream {
         private final List<OutputStream> streams;
 
-        Several(List<OutputStream> streams) {
+        TeeOutputStream(List<OutputStream> streams) {
             this.streams = List.copyOf(streams);
         }
 

@@ -57,21 +57,21 @@ public final class Main {
         java.util.logging.Logger.getLogger("").setLevel(Level.WARNING);
         warnings.forEach(log::warn);
         try {
-            End end = new End();
+            Shutdown shutdown = new Shutdown();
             // The member cannot work correctly once one of its threads has died.
             Thread.setDefaultUncaughtExceptionHandler(
-                    (thread, failure) -> end.failed("thread " + thread.getName(), failure));
+                    (thread, failure) -> shutdown.failed("thread " + thread.getName(), failure));
             Runtime.getRuntime()
-                    .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(end::stop));
-            end.node = Node.start(config, commandLine, end, Main::tellServiceManager);
+                    .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(shutdown::stop));
+            shutdown.node = Node.start(config, commandLine, shutdown, Main::notifyServiceManager);
             switch (config.operation().standardInput()) {
                 case NodeConfig.StandardInput.Ignored _ -> {}
-                case NodeConfig.StandardInput.EndsNode(Optional<Path> unless) ->
+                case NodeConfig.StandardInput.ExitOnClose(Optional<Path> unless) ->
                     Thread.ofPlatform().daemon().name("standard-input").start(() -> exitWithOwner(unless));
             }
         } catch (RemovedException e) {
             // etcd's status, after which a service manager does not restart the member.
-            tell(e);
+            printError(e);
             Runtime.getRuntime().halt(STOPPED);
         } catch (IOException e) {
             if (!config.operation().logging().outputs().contains(LogOutput.Standard.ERROR)) {
@@ -81,18 +81,18 @@ public final class Main {
         }
     }
 
-    private static void tellServiceManager() {
+    private static void notifyServiceManager() {
         ServiceManager.of(System.getenv())
                 .ifPresent(manager ->
-                        Thread.ofPlatform().daemon().name("service-manager").start(manager::tellReady));
+                        Thread.ofPlatform().daemon().name("service-manager").start(manager::notifyReady));
     }
 
-    private static void tell(IOException e) {
+    private static void printError(IOException e) {
         System.err.println("e3fx node: " + e.getMessage());
     }
 
     private static void fail(IOException e) {
-        tell(e);
+        printError(e);
         Runtime.getRuntime().halt(FAILED);
     }
 
@@ -107,7 +107,7 @@ public final class Main {
     }
 
     /** Terminates the process on a stop, a fatal error or removal from the cluster. */
-    private static final class End implements TerminationListener {
+    private static final class Shutdown implements TerminationListener {
         private volatile @Nullable Node node;
         private volatile boolean isRemoved;
 
@@ -117,7 +117,7 @@ public final class Main {
                 running.close();
             }
             if (isRemoved) {
-                tell(new RemovedException());
+                printError(new RemovedException());
             }
             // Otherwise a signal would yield an exit status of 128 or more, which suggests a failure.
             Runtime.getRuntime().halt(STOPPED);

@@ -36,7 +36,7 @@ import io.e3fx.node.machine.Origin;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.raft.ForceNewCluster;
 import io.e3fx.node.raft.InitialSnapshot;
-import io.e3fx.node.raft.PeerQuestions;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.RaftConsensus;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.raft.settings.TerminationListener;
@@ -69,7 +69,7 @@ final class Node implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /** The timeout for querying peers on a restart; running peers respond within milliseconds. */
-    private static final Duration ASKING_PEERS = Duration.ofSeconds(1);
+    private static final Duration PEER_QUERY_TIMEOUT = Duration.ofSeconds(1);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -106,9 +106,9 @@ final class Node implements AutoCloseable {
         Heap heap = Heap.ofThisProcess();
         heap.checkForStart();
         ShiftedClock clock = new ShiftedClock(InstantSource.system());
-        Optional<FaultInjection> faults = switch (config.operation().faultOrders()) {
-            case TAKEN -> Optional.of(new FaultInjection(new Faults(System::nanoTime), clock));
-            case REFUSED -> Optional.empty();
+        Optional<FaultInjection> faults = switch (config.operation().faultInjection()) {
+            case ENABLED -> Optional.of(new FaultInjection(new Faults(System::nanoTime), clock));
+            case DISABLED -> Optional.empty();
         };
         Instant startedAt = clock.instant();
         for (SelfSignedCertificate certificate : config.access().selfSigned()) {
@@ -117,43 +117,43 @@ final class Node implements AutoCloseable {
         ClientListeners listeners = new ClientListeners(config);
         ApiSettings apiSettings = listeners.forClients();
         Optional<PeerTls> peerTls = peerTls(config);
-        PeerQuestions questions = new PeerQuestions(peerTls);
+        StartupRequests peerRequests = new StartupRequests(peerTls);
         checkFree(addresses(config.urls().listenPeer()));
         checkFree(addresses(config.urls().listenClient()));
         checkFree(addresses(config.urls().listenClientHttp()));
 
-        DataFolder folder = closedLast(DataFolder.open(
+        DataFolder folder = closeOnStop(DataFolder.open(
                 config.storage().dataDir(),
                 config.storage().walDir(),
-                new ConfiguredIdentity(config, Bootstrap.overTheNetwork(questions)),
+                new ConfiguredIdentity(config, Bootstrap.overTheNetwork(peerRequests)),
                 startedAt));
         Identity identity = folder.identity();
         RaftSettings.Port port = new RaftSettings.Port(
                 addresses(config.urls().listenPeer()), peerTls, faults.map(FaultInjection::traffic));
         RaftSettings settings = raftSettings(config, folder, port, heap);
         if (new ForceNewCluster(settings).run(config.storage().forcesNewCluster())) {
-            folder.forgetLeaving();
+            folder.clearRemoved();
         }
-        checkStays(folder, settings, questions);
+        checkNotRemoved(folder, settings, peerRequests);
         Optional<Path> initial = config.storage().initialSnapshot();
         if (initial.isPresent()) {
             new InitialSnapshot(initial.get()).restore(settings);
         }
-        State founding = State.founding(identity.founding());
+        State initialState = State.initial(identity.initialMembership());
         log.info(
                 "starting name={} member={} cluster={} data={}",
                 identity.name(),
                 identity.memberId(),
-                founding.membership().clusterId(),
+                initialState.membership().clusterId(),
                 config.storage().dataDir());
 
-        SavedReadCounts reads = closedLast(SavedReadCounts.open(folder.counters(), clock));
+        SavedReadCounts reads = closeOnStop(SavedReadCounts.open(folder.counters(), clock));
         MemberCounters stats = reads.stats();
-        WatchHub hub = new WatchHub(WatchLimits.DEFAULT, founding.v2().store());
+        WatchHub hub = new WatchHub(WatchLimits.DEFAULT, initialState.v2().store());
         StoreFeed feed = new StoreFeed(settings.timing().request());
         NodeConfig.V3Api v3 = config.access().v3Api();
         int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
-        RaftConsensus consensus = closedLast(new RaftConsensus(
+        RaftConsensus consensus = closeOnStop(new RaftConsensus(
                 settings,
                 maxRequestBytes,
                 new StateListeners(
@@ -164,7 +164,7 @@ final class Node implements AutoCloseable {
                         new UnprotectedKeyspaceLog(config.access().v2Api())),
                 new RaftMetrics(reads),
                 clock,
-                new FateOf(folder, terminationListener)));
+                new RemovalRecorder(folder, terminationListener)));
         consensus.start();
         log.info("listening for peers on {}", config.urls().listenPeer());
 
@@ -184,7 +184,7 @@ final class Node implements AutoCloseable {
         List<Api> apis =
                 List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
 
-        closedLast(new ApiServer(
+        closeOnStop(new ApiServer(
                         apiSettings,
                         apiLimits(config.access().grpc(), maxRequestBytes),
                         stats.metrics(),
@@ -198,7 +198,7 @@ final class Node implements AutoCloseable {
                 identity.name(),
                 apiSettings.advertisedClientUrls(),
                 identity.data(),
-                heap.roomForKeys(),
+                heap.keyCapacityBytes(),
                 startedAt);
         Runnable serve = () -> {
             readiness.ready();
@@ -208,13 +208,13 @@ final class Node implements AutoCloseable {
         };
         NodeConfig.CorruptionChecks checks = config.cluster().corruptionChecks();
         CorruptionChecker checker =
-                closedLast(new CorruptionChecker(identity.memberId(), consensus, consensus::hashOf, clock));
+                closeOnStop(new CorruptionChecker(identity.memberId(), consensus, consensus::hashOf, clock));
         checker.start(checks);
         Runnable published = checks.atStart() && !folder.isFirstStart()
                 ? () -> checker.checkAtStart(CorruptionChecker.MAX_START_DELAY, serve, terminationListener)
                 : serve;
-        V3PeriodicProposals v3Proposals = v3Upkeep(consensus, clock, identity, config);
-        closedLast(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
+        V3PeriodicProposals v3Proposals = v3PeriodicProposals(consensus, clock, identity, config);
+        closeOnStop(new PeriodicProposals(consensus, clock, publication, published, v3Proposals))
                 .start();
         // Runs first on shutdown.
         opened.push(consensus::prepareToStop);
@@ -281,7 +281,7 @@ final class Node implements AutoCloseable {
         };
     }
 
-    private static V3PeriodicProposals v3Upkeep(
+    private static V3PeriodicProposals v3PeriodicProposals(
             RaftConsensus consensus, InstantSource clock, Identity identity, NodeConfig config) {
         NodeConfig.V3Api v3 = config.access().v3Api();
         Runnable leases = () -> {
@@ -305,9 +305,9 @@ final class Node implements AutoCloseable {
                 new RaftSettings.Self(
                         new Origin(identity.memberId(), identity.incarnation()),
                         identity.data(),
-                        identity.joined().isPresent() ? RaftSettings.Entry.JOINED : RaftSettings.Entry.FOUNDED),
+                        identity.joined().isPresent() ? RaftSettings.Entry.JOINED : RaftSettings.Entry.INITIAL),
                 new RaftSettings.Cluster(
-                        identity.founders(),
+                        identity.initialMembers(),
                         switch (config.cluster().reconfiguration()) {
                             case STRICT -> RaftSettings.Reconfiguration.STRICT;
                             case ANY -> RaftSettings.Reconfiguration.ANY;
@@ -318,33 +318,33 @@ final class Node implements AutoCloseable {
                         folder.snapshots(),
                         folder.peers(),
                         config.storage().snapshotCount(),
-                        config.storage().keptSnapshots()),
+                        config.storage().retainedSnapshots()),
                 new RaftSettings.Timing(
                         config.cluster().heartbeatInterval(), config.cluster().electionTimeout()),
                 heap);
     }
 
-    private static V2Api.Offer offer(NodeConfig config) {
+    private static V2Api.Availability offer(NodeConfig config) {
         return switch (config.access().v2Api()) {
-            case SERVED -> V2Api.Offer.SERVED;
-            case OFF -> V2Api.Offer.OFF;
+            case SERVED -> V2Api.Availability.SERVED;
+            case OFF -> V2Api.Availability.OFF;
         };
     }
 
     /** Prevents a removed member from starting, even if it was removed while it was down. */
-    private static void checkStays(DataFolder folder, RaftSettings settings, PeerQuestions questions)
+    private static void checkNotRemoved(DataFolder folder, RaftSettings settings, StartupRequests peerRequests)
             throws IOException {
-        boolean isRemoved = folder.hasLeft()
+        boolean isRemoved = folder.isRemoved()
                 || (!folder.isFirstStart()
-                        && questions.isRemoved(settings.self(), settings.cluster(), folder.peers(), ASKING_PEERS));
+                        && peerRequests.isRemoved(settings.self(), settings.cluster(), folder.peers(), PEER_QUERY_TIMEOUT));
         if (isRemoved) {
-            folder.leave();
+            folder.markRemoved();
             throw new RemovedException();
         }
     }
 
     /** Records the member's removal in the data directory before notifying the delegate. */
-    private record FateOf(DataFolder folder, TerminationListener terminationListener) implements TerminationListener {
+    private record RemovalRecorder(DataFolder folder, TerminationListener terminationListener) implements TerminationListener {
         @Override
         public void failed(String what, Throwable cause) {
             terminationListener.failed(what + " (in " + folder.log() + ")", cause);
@@ -353,7 +353,7 @@ final class Node implements AutoCloseable {
         @Override
         public void removed() {
             try {
-                folder.leave();
+                folder.markRemoved();
             } catch (IOException e) {
                 // On its next start the member learns of the removal from its peers.
                 log.warn("cannot record that this member was removed: {}", e.toString());
@@ -375,7 +375,7 @@ final class Node implements AutoCloseable {
         }
     }
 
-    private <T extends AutoCloseable> T closedLast(T resource) {
+    private <T extends AutoCloseable> T closeOnStop(T resource) {
         opened.push(resource);
         return resource;
     }

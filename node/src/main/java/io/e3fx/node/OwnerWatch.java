@@ -30,10 +30,10 @@ final class OwnerWatch {
      * Blocks until this member should exit.
      *
      * @param pipe carries no data; EOF signals that the owner has exited
-     * @param stay a marker file; EOF is ignored while it exists
+     * @param detachMarker a marker file; EOF is ignored while it exists
      * @param interval the polling interval for the marker file
      */
-    static void await(InputStream pipe, Optional<Path> stay, Duration interval) throws InterruptedException {
+    static void await(InputStream pipe, Optional<Path> detachMarker, Duration interval) throws InterruptedException {
         try {
             while (pipe.read() >= 0) {
                 // Discard any data and wait for EOF.
@@ -42,12 +42,12 @@ final class OwnerWatch {
             // Treat a broken pipe as EOF.
             log.info("standard input failed: {}", e.toString());
         }
-        if (stay.filter(Files::exists).isEmpty()) {
+        if (detachMarker.filter(Files::exists).isEmpty()) {
             return;
         }
         log.info("the owner process exited; this member is detached and keeps running");
-        Path lock = stay.get().resolveSibling("lock");
-        while (Files.exists(stay.get()) || isHeld(lock)) {
+        Path lock = detachMarker.get().resolveSibling("lock");
+        while (Files.exists(detachMarker.get()) || isHeld(lock)) {
             Thread.sleep(interval);
         }
         log.info("this member is no longer detached and has no owner process");

@@ -27,7 +27,7 @@ final class PeriodicProposals implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(500);
 
     /** The tick interval while compaction is freeing memory or writes may fill the quota. */
-    private static final Duration HURRIED_TICK = Duration.ofMillis(20);
+    private static final Duration FAST_TICK = Duration.ofMillis(20);
 
     /** The cluster version, as etcd 3.4 reports it. */
     private static final String CLUSTER_VERSION = "3.4.0";
@@ -48,7 +48,7 @@ final class PeriodicProposals implements AutoCloseable {
 
     private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
     private Optional<Leadership> lastSeen = Optional.empty();
-    private boolean isHurried;
+    private boolean isFastTickScheduled;
 
     /**
      * Creates an instance that is idle until {@link #start}.
@@ -138,10 +138,10 @@ final class PeriodicProposals implements AutoCloseable {
     void tick() {
         try {
             Leadership leadership = consensus.leadership();
-            tellChange(leadership);
-            if (v3.tick(leadership.role()) && !isHurried) {
-                isHurried = true;
-                var _ = ticker.schedule(this::hurriedTick, HURRIED_TICK.toMillis(), TimeUnit.MILLISECONDS);
+            logLeaderChange(leadership);
+            if (v3.tick(leadership.role()) && !isFastTickScheduled) {
+                isFastTickScheduled = true;
+                var _ = ticker.schedule(this::fastTick, FAST_TICK.toMillis(), TimeUnit.MILLISECONDS);
             }
             if (leadership.role() == Leadership.Role.LEADER && proposed.isDone()) {
                 lead(consensus.applied().state(), clock.instant());
@@ -154,8 +154,8 @@ final class PeriodicProposals implements AutoCloseable {
         }
     }
 
-    private void hurriedTick() {
-        isHurried = false;
+    private void fastTick() {
+        isFastTickScheduled = false;
         tick();
     }
 
@@ -171,7 +171,7 @@ final class PeriodicProposals implements AutoCloseable {
         }
     }
 
-    private void tellChange(Leadership leadership) {
+    private void logLeaderChange(Leadership leadership) {
         boolean changed = lastSeen.filter(
                         seen -> seen.leader().equals(leadership.leader()) && seen.raftTerm() == leadership.raftTerm())
                 .isEmpty();

@@ -37,15 +37,15 @@ final class RaftMetrics implements Measurements {
     }
 
     @Override
-    public void appendAnswered(MemberId follower, Duration roundTrip) {
-        stats.followers().answered(follower.text(), roundTrip);
-        peers.answered(follower.text(), roundTrip);
+    public void appendResponded(MemberId follower, Duration roundTrip) {
+        stats.followers().succeeded(follower.text(), roundTrip);
+        peers.succeeded(follower.text(), roundTrip);
     }
 
     /** As in etcd, heartbeats are not counted in /v2/stats/leader. */
     @Override
-    public void heartbeatAnswered(MemberId follower, Duration roundTrip) {
-        peers.answered(follower.text(), roundTrip);
+    public void heartbeatResponded(MemberId follower, Duration roundTrip) {
+        peers.succeeded(follower.text(), roundTrip);
     }
 
     @Override
@@ -55,8 +55,8 @@ final class RaftMetrics implements Measurements {
     }
 
     @Override
-    public void logForced(Duration took) {
-        metrics.logForced(took);
+    public void logSynced(Duration took) {
+        metrics.logSynced(took);
     }
 
     @Override

@@ -42,7 +42,7 @@ record ServiceManager(String socket) {
     }
 
     /** Reports that this process is ready; a failure is logged. */
-    void tellReady() {
+    void notifyReady() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = address(arena);
             MemorySegment message = arena.allocateFrom(JAVA_BYTE, READY);

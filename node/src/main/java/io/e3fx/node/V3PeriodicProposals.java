@@ -82,7 +82,7 @@ final class V3PeriodicProposals {
             writtenNanos = nanos;
         }
         boolean isGrowing = compaction.dependsOnSize() && nanos - writtenNanos < BURST.toNanos();
-        return role == Leadership.Role.LEADER && (isGrowing || keyspace.isSweepLeft());
+        return role == Leadership.Role.LEADER && (isGrowing || keyspace.needsSweep());
     }
 
     private Optional<Command<?>> next(State state, Leadership.Role role, OptionalLong old) {
@@ -96,12 +96,12 @@ final class V3PeriodicProposals {
             return Optional.of(v3(new V3Request.Compact(old.getAsLong())));
         }
         // Each applied batch frees part of the compacted history.
-        return state.v3().keyspace().isSweepLeft()
+        return state.v3().keyspace().needsSweep()
                 ? Optional.of(new Command.Barrier(clock.instant()))
                 : Optional.empty();
     }
 
     private Command<?> v3(V3Request<?> request) {
-        return new Command.OfV3<>(request, clock.instant());
+        return new Command.V3Operation<>(request, clock.instant());
     }
 }

@@ -62,7 +62,7 @@ class ArchitectureTest {
             onlyUses("raft", "peer", "machine", "lease", "v2", "cluster", "storage", "tls", "faults");
 
     @ArchTest
-    static final ArchRule settingsOfRaftUseNoneOfItsPackages =
+    static final ArchRule raftSettingsUseNoOtherRaftPackage =
             onlyUses("raft.settings", "machine", "cluster", "tls", "faults");
 
     @ArchTest
@@ -70,7 +70,7 @@ class ArchitectureTest {
             onlyUses("raft.log", "raft.settings", "machine", "cluster", "storage");
 
     @ArchTest
-    static final ArchRule callsOfPeersKnowNoMembership =
+    static final ArchRule peerCallsDoNotUseMembership =
             onlyUses("raft.peer", "raft.log", "raft.settings", "peer", "machine", "cluster");
 
     @ArchTest
@@ -104,10 +104,10 @@ class ArchitectureTest {
 
     /** Only the state machine depends on both versions; the root package wires their APIs together. */
     @ArchTest
-    static final ArchRule v2DoesNotKnowV3 = strangers("v2", "v3");
+    static final ArchRule v2DoesNotKnowV3 = independentOf("v2", "v3");
 
     @ArchTest
-    static final ArchRule v3DoesNotKnowV2 = strangers("v3", "v2");
+    static final ArchRule v3DoesNotKnowV2 = independentOf("v3", "v2");
 
     @ArchTest
     static final ArchRule noCycles = slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
@@ -155,7 +155,7 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage("java.io..").and(not(type(ByteArrayOutputStream.class))));
 
     @ArchTest
-    static final ArchRule nobodyReadsAClockBehindOurBack = noClasses()
+    static final ArchRule clocksAreInjected = noClasses()
             .should()
             .callMethod(Instant.class, "now")
             .orShould()
@@ -184,7 +184,7 @@ class ArchitectureTest {
             .callMethod(System.class, "getenv", String.class);
 
     /** Forbids the data and API packages of one version to depend on those of the other. */
-    private static ArchRule strangers(String one, String other) {
+    private static ArchRule independentOf(String one, String other) {
         return noClasses()
                 .that()
                 .resideInAnyPackage(ROOT + "." + one + "..", ROOT + ".api." + one + "..")

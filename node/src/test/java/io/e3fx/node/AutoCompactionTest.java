@@ -20,7 +20,7 @@ class AutoCompactionTest {
     private static final long QUOTA = 1_000_000;
 
     @Test
-    void newestRevisionsAreKeptWithATenthMore() {
+    void retainsNewestRevisionsWithTenPercentSlack() {
         AutoCompaction compaction = new AutoCompaction(new Retention.Revisions(100));
 
         assertThat(due(compaction, 109, -1, 0)).isEmpty();
@@ -30,7 +30,7 @@ class AutoCompactionTest {
     }
 
     @Test
-    void whatIsYoungerThanThePeriodIsKept() {
+    void retainsRevisionsWithinPeriod() {
         AutoCompaction compaction = new AutoCompaction(new Retention.Period(Duration.ofSeconds(100)));
 
         assertThat(due(compaction, 5, -1, 0)).isEmpty();
@@ -44,7 +44,7 @@ class AutoCompactionTest {
     }
 
     @Test
-    void withoutARetentionNothingIsCompacted() {
+    void compactsNothingWithoutRetention() {
         assertThat(due(new AutoCompaction(new Retention.Everything()), 1_000_000, -1, 0))
                 .isEmpty();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -24,63 +24,63 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
-    private static final Founders FOUNDERS = new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
-    private static final MemberId A = MemberId.founding(urls(1), "t");
+    private static final InitialMembers INITIAL_MEMBERS = new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
+    private static final MemberId A = MemberId.initial(urls(1), "t");
     private static final MemberId NEW = new MemberId(7);
     private static final DataId DATA = new DataId(9);
     private static final SortedMap<String, List<MemberUrl>> ALL =
             new TreeMap<>(Map.of("a", urls(1), "b", urls(2), "c", urls(3)));
 
-    private final List<MemberUrl> asked = new ArrayList<>();
-    private List<ClusterInfo> told = List.of();
-    private final Bootstrap bootstrap = new Bootstrap((urls, most) -> {
-        asked.addAll(urls);
-        return told;
+    private final List<MemberUrl> requested = new ArrayList<>();
+    private List<ClusterInfo> responses = List.of();
+    private final Bootstrap bootstrap = new Bootstrap((urls, timeout) -> {
+        requested.addAll(urls);
+        return responses;
     });
 
     @Test
-    void anAddedMemberLearnsWhoItIs() throws Exception {
-        ClusterInfo newest = known(added(FOUNDERS.membership()), 9);
-        told = List.of(known(FOUNDERS.membership(), 5), newest);
+    void addedMemberLearnsItsId() throws Exception {
+        ClusterInfo newest = known(added(INITIAL_MEMBERS.membership()), 9);
+        responses = List.of(known(INITIAL_MEMBERS.membership(), 5), newest);
         DataFolder.BootstrapResult result = bootstrap.join("c", ALL, DATA);
-        assertThat(result.identity()).isEqualTo(new Identity("c", FOUNDERS, Optional.of(NEW), DATA, 0));
+        assertThat(result.identity()).isEqualTo(new Identity("c", INITIAL_MEMBERS, Optional.of(NEW), DATA, 0));
         assertThat(result.peers().map(ClusterInfoCodec::decode)).contains(newest);
-        assertThat(asked).containsExactlyInAnyOrderElementsOf(List.of(url(1), url(2)));
+        assertThat(requested).containsExactlyInAnyOrderElementsOf(List.of(url(1), url(2)));
     }
 
     @Test
-    void namesOfTheSameHostAreTheSamePlace() throws Exception {
-        told = List.of(known(added(FOUNDERS.membership()), 9));
+    void treatsHostAliasesAsEqual() throws Exception {
+        responses = List.of(known(added(INITIAL_MEMBERS.membership()), 9));
         SortedMap<String, List<MemberUrl>> local = new TreeMap<>(ALL);
         local.put("c", List.of(new MemberUrl("http://localhost:3")));
         assertThat(bootstrap.join("c", local, DATA).identity().memberId()).isEqualTo(NEW);
     }
 
     @Test
-    void whenNobodyAnswersItDoesNotStart() {
+    void joinFailsIfNoPeerResponds() {
         assertJoinFails(
                 ALL,
                 "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs");
     }
 
     @Test
-    void oneThatWasNotAddedDoesNotStart() {
-        told = List.of(known(FOUNDERS.membership(), 9));
+    void joinFailsIfMemberWasNotAdded() {
+        responses = List.of(known(INITIAL_MEMBERS.membership(), 9));
         assertJoinFails(
                 ALL,
                 "error validating peerURLs {ClusterID:"
-                        + FOUNDERS.membership().clusterId()
+                        + INITIAL_MEMBERS.membership().clusterId()
                         + " Members:["
-                        + FOUNDERS.membership().members().stream()
-                                .map(BootstrapTest::inEtcdsWords)
+                        + INITIAL_MEMBERS.membership().members().stream()
+                                .map(BootstrapTest::etcdFormat)
                                 .reduce((one, two) -> one + " " + two)
                                 .orElseThrow()
                         + "] RemovedMemberIDs:[]}: member count is unequal");
     }
 
     @Test
-    void oneThatNamesTheOthersWronglyDoesNotStart() {
-        told = List.of(known(added(FOUNDERS.membership()), 9));
+    void joinFailsWithWrongPeerUrls() {
+        responses = List.of(known(added(INITIAL_MEMBERS.membership()), 9));
         SortedMap<String, List<MemberUrl>> wrong = new TreeMap<>(ALL);
         wrong.put("a", urls(8));
         assertThatThrownBy(() -> bootstrap.join("c", wrong, DATA))
@@ -89,8 +89,8 @@ class BootstrapTest {
     }
 
     @Test
-    void oneWhoseUrlsAreAnothersDoesNotStart() {
-        told = List.of(known(added(FOUNDERS.membership()), 9));
+    void joinFailsWithWrongOwnUrls() {
+        responses = List.of(known(added(INITIAL_MEMBERS.membership()), 9));
         SortedMap<String, List<MemberUrl>> swapped = new TreeMap<>(ALL);
         swapped.put("c", urls(4));
         assertThatThrownBy(() -> bootstrap.join("c", swapped, DATA))
@@ -98,70 +98,70 @@ class BootstrapTest {
     }
 
     @Test
-    void anAddedMemberThatWasLetInDoesNotComeBackWithoutItsData() {
-        Membership admitted = done(added(FOUNDERS.membership()).admit(NEW, new DataId(1)));
-        told = List.of(known(admitted, 9));
+    void admittedMemberCannotRejoinWithoutData() {
+        Membership admitted = done(added(INITIAL_MEMBERS.membership()).admit(NEW, new DataId(1)));
+        responses = List.of(known(admitted, 9));
         assertThatThrownBy(() -> bootstrap.join("c", ALL, DATA))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member 7 has already been bootstrapped");
     }
 
     @Test
-    void aFounderStartsWhenNobodyKnowsItYet() throws Exception {
-        Identity identity = founder();
-        told = List.of(
-                known(FOUNDERS.membership(), 0),
+    void initialMemberStartsIfUnknownToPeers() throws Exception {
+        Identity identity = initialMember();
+        responses = List.of(
+                known(INITIAL_MEMBERS.membership(), 0),
                 known(
-                        done(FOUNDERS.membership()
-                                .publish(MemberId.founding(urls(2), "t"), "b", urls(5), new DataId(3), 1)),
+                        done(INITIAL_MEMBERS.membership()
+                                .publish(MemberId.initial(urls(2), "t"), "b", urls(5), new DataId(3), 1)),
                         4));
-        assertThat(bootstrap.found(identity)).isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
-        assertThat(asked).containsExactly(url(2));
+        assertThat(bootstrap.bootstrapNew(identity)).isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
+        assertThat(requested).containsExactly(url(2));
     }
 
     @Test
-    void aFounderThatHasVotedDoesNotComeBackWithoutItsData() {
-        Membership published = done(FOUNDERS.membership().publish(A, "a", urls(5), new DataId(1), 1));
-        told = List.of(known(FOUNDERS.membership(), 0), known(published, 3));
-        assertThatThrownBy(() -> bootstrap.found(founder()))
+    void initialMemberThatVotedCannotRejoinWithoutData() {
+        Membership published = done(INITIAL_MEMBERS.membership().publish(A, "a", urls(5), new DataId(1), 1));
+        responses = List.of(known(INITIAL_MEMBERS.membership(), 0), known(published, 3));
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member " + A + " has already been bootstrapped");
     }
 
     @Test
-    void aFounderThatOthersHaveMetDoesNotComeBackWithoutItsData() {
-        told = List.of(
-                known(FOUNDERS.membership(), 0),
-                new ClusterInfo(FOUNDERS, FOUNDERS.membership(), 0, Set.of(A), Map.of(A, new DataId(1))));
-        assertThatThrownBy(() -> bootstrap.found(founder()))
+    void initialMemberSeenByPeersCannotRejoinWithoutData() {
+        responses = List.of(
+                known(INITIAL_MEMBERS.membership(), 0),
+                new ClusterInfo(INITIAL_MEMBERS, INITIAL_MEMBERS.membership(), 0, Set.of(A), Map.of(A, new DataId(1))));
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member " + A + " has already been bootstrapped");
     }
 
     @Test
-    void aFounderThatWasRemovedDoesNotComeBackAtAll() {
-        told = List.of(known(done(FOUNDERS.membership().remove(A)), 3));
-        assertThatThrownBy(() -> bootstrap.found(founder()))
+    void removedInitialMemberCannotRejoin() {
+        responses = List.of(known(done(INITIAL_MEMBERS.membership().remove(A)), 3));
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
                 .isInstanceOf(RemovedException.class)
                 .hasMessage("the member has been permanently removed from the cluster");
     }
 
     @Test
-    void aMemberThatJoinedOrMovedDoesNotComeBackAsAFounderWithoutItsData() {
-        Membership others = new Founders("u", new TreeMap<>(Map.of("b", urls(2)))).membership();
+    void joinedOrMovedMemberCannotBootstrapAgain() {
+        Membership others = new InitialMembers("u", new TreeMap<>(Map.of("b", urls(2)))).membership();
         Membership joined = done(done(others.add(NEW, urls(1))).admit(NEW, new DataId(1)));
-        told = List.of(known(joined, 3));
-        assertThatThrownBy(() -> bootstrap.found(founder()))
+        responses = List.of(known(joined, 3));
+        assertThatThrownBy(() -> bootstrap.bootstrapNew(initialMember()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("member 7 has already been bootstrapped");
     }
 
     @Test
-    void whatAnotherClusterSaysMeansNothingToAFounder() throws Exception {
-        Founders others = new Founders("u", FOUNDERS.peerUrlsByName());
+    void initialMemberIgnoresOtherClusters() throws Exception {
+        InitialMembers others = new InitialMembers("u", INITIAL_MEMBERS.peerUrlsByName());
         Membership membership = others.membership();
-        told = List.of(new ClusterInfo(others, membership, 3, Set.of(), Map.of()));
-        assertThat(bootstrap.found(founder()).identity().name()).isEqualTo("a");
+        responses = List.of(new ClusterInfo(others, membership, 3, Set.of(), Map.of()));
+        assertThat(bootstrap.bootstrapNew(initialMember()).identity().name()).isEqualTo("a");
     }
 
     private void assertJoinFails(SortedMap<String, List<MemberUrl>> initial, String message) {
@@ -170,17 +170,17 @@ class BootstrapTest {
                 .hasMessage(message);
     }
 
-    private static String inEtcdsWords(ClusterMember member) {
+    private static String etcdFormat(ClusterMember member) {
         return "&{ID:%s RaftAttributes:{PeerURLs:[%s] IsLearner:false} Attributes:{Name:%s ClientURLs:[]}}"
                 .formatted(member.id(), member.peerUrls().getFirst(), member.name());
     }
 
-    private static Identity founder() {
-        return new Identity("a", FOUNDERS, Optional.empty(), DATA, 0);
+    private static Identity initialMember() {
+        return new Identity("a", INITIAL_MEMBERS, Optional.empty(), DATA, 0);
     }
 
     private static ClusterInfo known(Membership membership, long raftIndex) {
-        return new ClusterInfo(FOUNDERS, membership, raftIndex, Set.of(A), Map.of());
+        return new ClusterInfo(INITIAL_MEMBERS, membership, raftIndex, Set.of(A), Map.of());
     }
 
     private static Membership added(Membership membership) {

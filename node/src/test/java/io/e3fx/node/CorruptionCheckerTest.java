@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class CorruptionCheckerTest implements TerminationListener, StateListener {
-    private static final Membership THREE = Membership.founding(
+    private static final Membership THREE = Membership.initial(
             Map.of(
                     "a",
                     List.of(new MemberUrl("http://h:1")),
@@ -96,7 +96,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     void compactionIsCheckedUntilAllMembersHaveResponded() {
         setPeer(B, state("1", "x"));
         checker.checkCompaction();
-        var _ = consensus.propose(new Command.OfV3<>(new V3Request.Compact(3), Instant.EPOCH));
+        var _ = consensus.propose(new Command.V3Operation<>(new V3Request.Compact(3), Instant.EPOCH));
         setPeer(B, compacted(state("1", "2", "3")));
         checker.checkCompaction();
         assertThat(alarms()).isEmpty();
@@ -116,7 +116,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void memberOfTheMajorityStartsBesideACorruptOne() throws Exception {
+    void majorityMemberStartsDespiteCorruptPeer() throws Exception {
         setPeer(B, state("1", "x"));
         setPeer(C, state("1", "2"));
         checkAtStart(Duration.ofDays(1));
@@ -155,7 +155,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
 
     /** Returns a state in which one key was set to each value in turn, starting at revision 2. */
     private static State state(String... values) {
-        State state = State.founding(THREE);
+        State state = State.initial(THREE);
         for (String value : values) {
             state = apply(state, new V3Request.Put(ByteString.of("k"), ByteString.of(value), 0, Set.of()));
         }
@@ -167,7 +167,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     private static State apply(State state, V3Request<?> request) {
-        return state.apply(new Command.OfV3<>(request, Instant.EPOCH)).next();
+        return state.apply(new Command.V3Operation<>(request, Instant.EPOCH)).next();
     }
 
     @Override

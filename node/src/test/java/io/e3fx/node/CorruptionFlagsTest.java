@@ -61,10 +61,10 @@ class CorruptionFlagsTest {
     /** The flag for a snapshot with one key of this value. */
     private String snapshot(String value) throws IOException {
         var put = new V3Request.Put(ByteString.of("k"), ByteString.of(value), 0, Set.of());
-        State state = State.founding(Membership.founding(Map.of("m", List.of(new MemberUrl("http://h:1"))), "t"))
+        State state = State.initial(Membership.initial(Map.of("m", List.of(new MemberUrl("http://h:1"))), "t"))
                 .apply(new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH))
                 .next()
-                .apply(new Command.OfV3<>(put, Instant.EPOCH))
+                .apply(new Command.V3Operation<>(put, Instant.EPOCH))
                 .next();
         Path file = folder.resolve(value);
         try (OutputStream out = Files.newOutputStream(file)) {

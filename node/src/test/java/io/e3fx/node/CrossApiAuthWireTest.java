@@ -101,7 +101,7 @@ class CrossApiAuthWireTest {
     void v2ChangeRequiresTheV3Root(String method, String path) throws IOException {
         enable("v3");
 
-        RawClient.Answer denied = send(method, path, "{}", "");
+        RawClient.Response denied = send(method, path, "{}", "");
         assertThat(denied.status()).isEqualTo(401);
         assertThat(denied.body()).contains("v3 user with the root role");
         assertThat(send(method, path, "{}", basic("root:v3")).status()).isNotEqualTo(401);
@@ -168,21 +168,21 @@ class CrossApiAuthWireTest {
         if (user.isEmpty()) {
             return "";
         }
-        RawClient.Answer response = authenticate(user);
+        RawClient.Response response = authenticate(user);
         return response.status() == 200 ? response.body().replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1") : "";
     }
 
-    private RawClient.Answer authenticate(String user) throws IOException {
+    private RawClient.Response authenticate(String user) throws IOException {
         String body = "{\"name\":\"" + user.replace(":", "\",\"password\":\"") + "\"}";
         return send("POST", "/v3/auth/authenticate", body, "");
     }
 
-    private RawClient.Answer send(String method, String path, String json, String authorization) throws IOException {
+    private RawClient.Response send(String method, String path, String json, String authorization) throws IOException {
         String type = "Content-Type: application/json";
         String[] headers =
                 authorization.isEmpty() ? new String[] {type} : new String[] {type, "Authorization: " + authorization};
         try (RawClient client = new RawClient(node.port())) {
-            return client.sendJson(method, path, json, headers).answer();
+            return client.sendJson(method, path, json, headers).response();
         }
     }
 
@@ -196,7 +196,7 @@ class CrossApiAuthWireTest {
 
     private void apply(V3AuthChange change) {
         node.consensus()
-                .propose(new Command.OfV3Auth(change, new Caller.Member(), Instant.EPOCH))
+                .propose(new Command.ChangeV3Auth(change, new Caller.Member(), Instant.EPOCH))
                 .join();
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class FatalMessageTest {
     @Test
-    void aFullDiskIsOneLineWithoutATrace() {
+    void reportsFullDiskInOneLineWithoutTrace() {
         assertThat(FatalMessage.of(
                         "cannot write the Raft log (in /data/member/wal)",
                         new IllegalStateException("task failed", new IOException("No space left on device"))))
@@ -18,7 +18,7 @@ final class FatalMessageTest {
     }
 
     @Test
-    void aMistakeOfOurOwnKeepsItsTrace() {
+    void includesTraceForBugs() {
         IllegalStateException mistake = new IllegalStateException("what is due does not exist");
         assertThat(FatalMessage.of("cannot apply Raft log entry 7", mistake))
                 .isEqualTo(new FatalMessage(

@@ -45,7 +45,7 @@ public final class InMemoryApis {
         return hub;
     }
 
-    public List<Api> http(ServedMember member, V2Api.Offer offer, V2Limits limits, Optional<FaultInjection> faults) {
+    public List<Api> http(ServedMember member, V2Api.Availability offer, V2Limits limits, Optional<FaultInjection> faults) {
         AdminToken token = new AdminToken(InMemoryNode.TOKEN);
         V2Api v2 = new V2Api(member, changes(member), hub, offer, limits, token::isPresentedBy);
         AdminGuard guard = new AdminGuard(token, v2::requireRootUser);

@@ -56,16 +56,16 @@ public final class InMemoryNode implements AutoCloseable {
 
     private InMemoryNode(
             ApiSettings settings,
-            V2Api.Offer offer,
+            V2Api.Availability offer,
             ApiLimits limits,
             V2Limits v2Limits,
             Optional<FaultInjection> faults) {
-        Membership membership = Membership.founding(Map.of(NAME, PEER_URLS), "etcd-cluster");
+        Membership membership = Membership.initial(Map.of(NAME, PEER_URLS), "etcd-cluster");
         MemberId self = membership.members().getFirst().id();
         this.faults = faults;
         InstantSource clock = InstantSource.system();
         Command<?> raised = new Command.RaiseFormat(DataFormat.TWO, clock.instant());
-        State start = State.founding(membership).apply(raised).next();
+        State start = State.initial(membership).apply(raised).next();
         InMemoryApis apis = new InMemoryApis(start);
         hub = apis.hub();
         consensus = new InMemoryConsensus(self, start, apis.listener());
@@ -101,28 +101,28 @@ public final class InMemoryNode implements AutoCloseable {
     }
 
     public static InMemoryNode start(int port) throws IOException {
-        return start(settings(port, Optional.empty()), V2Api.Offer.SERVED);
+        return start(settings(port, Optional.empty()), V2Api.Availability.SERVED);
     }
 
     public static InMemoryNode start(ServerTls tls) throws IOException {
-        return start(settings(0, Optional.of(tls)), V2Api.Offer.SERVED);
+        return start(settings(0, Optional.of(tls)), V2Api.Availability.SERVED);
     }
 
     public static InMemoryNode start(ApiSettings.Access access) throws IOException {
         ApiSettings usual = settings(0, Optional.empty());
-        return start(new ApiSettings(usual.listeners(), usual.advertisedClientUrls(), access), V2Api.Offer.SERVED);
+        return start(new ApiSettings(usual.listeners(), usual.advertisedClientUrls(), access), V2Api.Availability.SERVED);
     }
 
     public static InMemoryNode start(ApiLimits limits, V2Limits v2Limits) throws IOException {
         return started(new InMemoryNode(
-                settings(0, Optional.empty()), V2Api.Offer.SERVED, limits, v2Limits, Optional.of(faultInjection())));
+                settings(0, Optional.empty()), V2Api.Availability.SERVED, limits, v2Limits, Optional.of(faultInjection())));
     }
 
     public static InMemoryNode startWithoutV2() throws IOException {
-        return start(settings(0, Optional.empty()), V2Api.Offer.OFF);
+        return start(settings(0, Optional.empty()), V2Api.Availability.OFF);
     }
 
-    private static InMemoryNode start(ApiSettings settings, V2Api.Offer offer) throws IOException {
+    private static InMemoryNode start(ApiSettings settings, V2Api.Availability offer) throws IOException {
         return started(
                 new InMemoryNode(settings, offer, ApiLimits.DEFAULT, V2Limits.DEFAULT, Optional.of(faultInjection())));
     }
@@ -154,7 +154,7 @@ public final class InMemoryNode implements AutoCloseable {
     private static InMemoryNode withoutFaults() {
         return new InMemoryNode(
                 settings(0, Optional.empty()),
-                V2Api.Offer.SERVED,
+                V2Api.Availability.SERVED,
                 ApiLimits.DEFAULT,
                 V2Limits.DEFAULT,
                 Optional.empty());

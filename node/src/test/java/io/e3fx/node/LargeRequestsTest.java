@@ -31,7 +31,7 @@ class LargeRequestsTest {
     private Path folder;
 
     @Test
-    void areReplicatedFromEitherMemberAndSurviveARestartWithTheDefaultLimit() throws Exception {
+    void replicatesLargeRequestsAndRestartsWithDefaultLimit() throws Exception {
         try (StartedNode one = start(0, RAISED);
                 StartedNode two = start(1, RAISED)) {
             put(one.awaitReady(), "a", VALUE);
@@ -49,7 +49,7 @@ class LargeRequestsTest {
     }
 
     @Test
-    void areRejectedWhileAnotherMemberHasALowerLimit() throws Exception {
+    void rejectsLargeRequestsWhilePeerHasLowerLimit() throws Exception {
         try (StartedNode one = start(0, RAISED);
                 StartedNode two = start(1, DEFAULT)) {
             one.awaitReady();

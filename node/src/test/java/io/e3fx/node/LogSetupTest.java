@@ -17,7 +17,7 @@ class LogSetupTest {
     private Path folder;
 
     @Test
-    void eachLineGoesToTheEndOfAllFilesAtOnce() throws Exception {
+    void appendsEachLineToAllFilesImmediately() throws Exception {
         Path first = folder.resolve("first");
         Path second = folder.resolve("second");
         Files.writeString(first, "before\n");
@@ -31,7 +31,7 @@ class LogSetupTest {
     }
 
     @Test
-    void fileThatFailsDoesNotKeepTheOthersFromTheirLines() throws Exception {
+    void failingFileDoesNotAffectOtherOutputs() throws Exception {
         Path file = folder.resolve("file");
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
@@ -45,7 +45,7 @@ class LogSetupTest {
     }
 
     @Test
-    void fileThatCannotBeOpenedIsOneLine() {
+    void reportsUnopenableFileInOneLine() {
         Path missing = folder.resolve("missing").resolve("file");
 
         assertThatThrownBy(() -> LogSetup.stream(List.of(new LogOutput.File(missing))))

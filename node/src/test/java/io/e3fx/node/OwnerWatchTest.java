@@ -32,13 +32,13 @@ class OwnerWatchTest {
     }
 
     @Test
-    void itEndsWithThePipe() throws Exception {
+    void exitsWhenPipeCloses() throws Exception {
         OwnerWatch.await(InputStream.nullInputStream(), Optional.empty(), INTERVAL);
         OwnerWatch.await(InputStream.nullInputStream(), Optional.of(stay), INTERVAL);
     }
 
     @Test
-    void oneThatHasStayedEndsWhenItIsNotToStayAndNobodyOwnsIt() throws Exception {
+    void detachedMemberExitsWithoutMarkerOrOwner() throws Exception {
         Files.createFile(stay);
         Thread waiting;
         try (FileChannel owner = FileChannel.open(lock, StandardOpenOption.WRITE)) {
@@ -60,7 +60,7 @@ class OwnerWatchTest {
     }
 
     @Test
-    void aLockIsHeldByWhoeverHasIt() throws Exception {
+    void detectsHeldLock() throws Exception {
         assertThat(OwnerWatch.isHeld(folder.resolve("missing"))).isFalse();
         assertThat(OwnerWatch.isHeld(lock)).isFalse();
         try (FileChannel owner = FileChannel.open(lock, StandardOpenOption.WRITE)) {

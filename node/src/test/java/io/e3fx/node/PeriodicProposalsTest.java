@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class PeriodicProposalsTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Membership ONE = Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+    private static final Membership ONE = Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
     private static final MemberId SELF = ONE.members().getFirst().id();
     private static final Command.Publish PUBLICATION =
             new Command.Publish(SELF, "a", List.of(new MemberUrl("http://h:2")), new DataId(1), 1, NOW);
@@ -62,17 +62,17 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void theLeaderSettlesTheVersionOnce() {
+    void leaderSetsClusterVersionOnce() {
         proposals.tick();
         assertThat(cluster.proposed).containsExactly(SETTLE);
-        cluster.land();
+        cluster.commit();
         proposals.tick();
         assertThat(cluster.proposed).isEmpty();
         assertThat(cluster.applied().state().clusterVersion()).contains("3.4.0");
     }
 
     @Test
-    void theLeaderRemovesWhatIsDueAndNothingBefore() {
+    void leaderExpiresKeysOnlyWhenDue() {
         settled();
         cluster.apply(expiring("/a", 10));
         now = NOW.plusSeconds(10).minusNanos(1);
@@ -81,16 +81,16 @@ class PeriodicProposalsTest {
         now = NOW.plusSeconds(10);
         proposals.tick();
         assertThat(cluster.proposed).containsExactly(new Command.Expire(now));
-        cluster.land();
+        cluster.commit();
         assertThat(cluster.applied().state().v2().store().nextExpiration()).isEmpty();
         proposals.tick();
         assertThat(cluster.proposed).isEmpty();
     }
 
     @Test
-    void whatNeverExpiresIsNeverDue() {
+    void ignoresKeysWithoutTtl() {
         settled();
-        cluster.apply(new Command.OfKey(
+        cluster.apply(new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.NEVER), NOW));
         now = Instant.MAX;
         proposals.tick();
@@ -114,21 +114,21 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void oneProposalIsUnderWayAtATime() {
+    void keepsAtMostOneProposalInFlight() {
         settled();
         cluster.apply(expiring("/a", 1));
         now = NOW.plusSeconds(2);
         proposals.tick();
         proposals.tick();
         assertThat(cluster.proposed).hasSize(1);
-        cluster.land();
+        cluster.commit();
         cluster.apply(expiring("/b", 1));
         proposals.tick();
         assertThat(cluster.proposed).hasSize(1);
     }
 
     @Test
-    void aProposalThatFailedIsMadeAgain() {
+    void retriesFailedProposal() {
         proposals.tick();
         cluster.fail();
         proposals.tick();
@@ -136,7 +136,7 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void anExceptionIsNotPassedOn() {
+    void tickDoesNotPropagateExceptions() {
         cluster.faults.set(1);
         proposals.tick();
         proposals.tick();
@@ -152,7 +152,7 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void aMemberPublishesItselfUntilThatIsDoneAndNoLonger() throws Exception {
+    void retriesPublicationUntilItSucceeds() throws Exception {
         cluster.role = Leadership.Role.FOLLOWER;
         proposals.start();
         for (int i = 0; i < 3; i++) {
@@ -160,7 +160,7 @@ class PeriodicProposalsTest {
             cluster.fail();
         }
         cluster.await(PUBLICATION);
-        cluster.land();
+        cluster.commit();
         assertThat(ONE.member(SELF).orElseThrow().clientUrls()).isEmpty();
         assertThat(cluster.applied()
                         .state()
@@ -175,16 +175,16 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void aPublicationThatThrowsIsMadeAgain() throws Exception {
+    void retriesPublicationThatThrows() throws Exception {
         cluster.role = Leadership.Role.FOLLOWER;
-        cluster.refusals.set(2);
+        cluster.rejections.set(2);
         proposals.start();
         assertThat(cluster.take()).isEqualTo(PUBLICATION);
-        assertThat(cluster.refusals).hasValueLessThan(0);
+        assertThat(cluster.rejections).hasValueLessThan(0);
     }
 
     @Test
-    void closingEndsTheTicker() throws Exception {
+    void closeStopsTicker() throws Exception {
         proposals.start();
         var _ = cluster.take();
         Thread ticker = cluster.proposer;
@@ -202,7 +202,7 @@ class PeriodicProposalsTest {
     }
 
     private static Command<?> expiring(String key, long ttlSeconds) {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of("1")), Expiry.after(ttlSeconds, NOW)),
                 NOW);
     }
@@ -214,8 +214,8 @@ class PeriodicProposalsTest {
         private final BlockingQueue<Command<?>> proposed = new LinkedBlockingQueue<>();
         private final BlockingQueue<Waiting<?>> waiting = new LinkedBlockingQueue<>();
         private final AtomicInteger faults = new AtomicInteger();
-        private final AtomicInteger refusals = new AtomicInteger();
-        private volatile Applied applied = new Applied(State.founding(ONE), 1, 1);
+        private final AtomicInteger rejections = new AtomicInteger();
+        private volatile Applied applied = new Applied(State.initial(ONE), 1, 1);
         private volatile Thread proposer;
         private volatile Leadership.Role role = Leadership.Role.LEADER;
 
@@ -226,7 +226,7 @@ class PeriodicProposalsTest {
 
         @Override
         public <R> CompletableFuture<Committed<R>> propose(Command<R> command) {
-            if (refusals.getAndDecrement() > 0) {
+            if (rejections.getAndDecrement() > 0) {
                 throw new IllegalStateException("refused for the test");
             }
             Waiting<R> proposal = new Waiting<>(command, new CompletableFuture<>());
@@ -254,12 +254,12 @@ class PeriodicProposalsTest {
         }
 
         /** Applies the oldest pending proposal. */
-        void land() {
+        void commit() {
             proposed.remove();
-            land(waiting.remove());
+            commit(waiting.remove());
         }
 
-        private <R> void land(Waiting<R> proposal) {
+        private <R> void commit(Waiting<R> proposal) {
             State.Transition<R> transition = applied.state().apply(proposal.command());
             applied = new Applied(transition.next(), applied.raftIndex() + 1, 1);
             proposal.result().complete(new Committed<>(transition.outcome(), applied));

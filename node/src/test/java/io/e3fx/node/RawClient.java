@@ -40,7 +40,7 @@ public final class RawClient implements AutoCloseable {
      * @param headers by name, with the original capitalization
      * @param body with any chunked encoding removed
      */
-    public record Answer(int status, Map<String, String> headers, String body) {
+    public record Response(int status, Map<String, String> headers, String body) {
         public String header(String name) {
             return headers.getOrDefault(name, "absent");
         }
@@ -77,28 +77,28 @@ public final class RawClient implements AutoCloseable {
     }
 
     /** Reads a complete response to a non-HEAD request. */
-    public Answer answer() throws IOException {
-        Answer head = head();
+    public Response response() throws IOException {
+        Response head = head();
         if (head.headers().containsKey("Content-Length")) {
             int length = Integer.parseInt(head.header("Content-Length"));
-            return new Answer(head.status(), head.headers(), new String(in.readNBytes(length), UTF_8));
+            return new Response(head.status(), head.headers(), new String(in.readNBytes(length), UTF_8));
         }
         StringBuilder body = new StringBuilder();
         for (String chunk = chunk(); !chunk.isEmpty(); chunk = chunk()) {
             body.append(chunk);
         }
-        return new Answer(head.status(), head.headers(), body.toString());
+        return new Response(head.status(), head.headers(), body.toString());
     }
 
     /** Reads the status line and the headers. */
-    public Answer head() throws IOException {
+    public Response head() throws IOException {
         String statusLine = line();
         Map<String, String> headers = new TreeMap<>();
         for (String line = line(); !line.isEmpty(); line = line()) {
             int colon = line.indexOf(": ");
             headers.put(line.substring(0, colon), line.substring(colon + 2));
         }
-        return new Answer(Integer.parseInt(statusLine.split(" ", -1)[1]), headers, "");
+        return new Response(Integer.parseInt(statusLine.split(" ", -1)[1]), headers, "");
     }
 
     /** Reads one chunk up to its final CRLF, as urllib3 does. The last chunk is empty. */

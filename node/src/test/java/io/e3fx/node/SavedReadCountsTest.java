@@ -22,17 +22,17 @@ final class SavedReadCountsTest {
     private Path file;
 
     @BeforeEach
-    void place() {
+    void setUp() {
         file = folder.resolve("counters");
     }
 
     @Test
-    void aNewMemberHasReadNothing() {
+    void newMemberStartsAtZero() {
         assertThat(open().stats().reads().read()).isEqualTo(Reading.NONE);
     }
 
     @Test
-    void countersAreThereAfterAStop() {
+    void countersSurviveRestart() {
         try (SavedReadCounts reads = open()) {
             reads.stats().reads().found(Depth.NODE);
             reads.stats().reads().found(Depth.NODE);
@@ -42,7 +42,7 @@ final class SavedReadCountsTest {
     }
 
     @Test
-    void aCrashLosesWhatWasReadSinceTheyWereSaved() {
+    void crashLosesUnsavedCounts() {
         SavedReadCounts reads = open();
         reads.stats().reads().found(Depth.NODE);
         reads.save();
@@ -63,7 +63,7 @@ final class SavedReadCountsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "reads.found=1\n", "reads.found=x\nreads.missed=1\n", "\\uzzzz=1"})
-    void aDamagedFileCostsTheCountersAndNothingElse(String content) throws IOException {
+    void corruptFileOnlyResetsCounters(String content) throws IOException {
         Files.writeString(file, content);
         SavedReadCounts reads = open();
         assertThat(reads.stats().reads().read()).isEqualTo(Reading.NONE);
@@ -73,7 +73,7 @@ final class SavedReadCountsTest {
     }
 
     @Test
-    void aFolderThatCannotBeWrittenStopsNothing() {
+    void toleratesUnwritableDirectory() {
         SavedReadCounts reads = open(folder.resolve("missing").resolve("counters"));
         reads.stats().reads().found(Depth.NODE);
         reads.close();

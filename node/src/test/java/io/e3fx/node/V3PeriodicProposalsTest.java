@@ -22,13 +22,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class V3PeriodicProposalsTest {
-    private static final Membership ONE = Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+    private static final Membership ONE = Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
     private static final MemberId SELF = ONE.members().getFirst().id();
 
-    private final InMemoryConsensus consensus = new InMemoryConsensus(SELF, State.founding(ONE), new Nobody());
+    private final InMemoryConsensus consensus = new InMemoryConsensus(SELF, State.initial(ONE), new NoOpListener());
 
     @Test
-    void memberTellsItsQuotaOnceTheDataHasAPlaceForIt() {
+    void publishesQuotaOnceFormatSupportsIt() {
         V3PeriodicProposals periodic = periodic(1000, new Retention.Everything());
         periodic.tick(Role.FOLLOWER);
         assertThat(store()).isEqualTo(V3Store.EMPTY);
@@ -42,21 +42,21 @@ class V3PeriodicProposalsTest {
     }
 
     @Test
-    void leaderCompactsAndLetsGoOfWhatIsForgotten() {
+    void leaderCompactsAndSweepsHistory() {
         propose(new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH));
         V3PeriodicProposals periodic = periodic(0, new Retention.Revisions(10));
         V3Request<?> put = new V3Request.Put(ByteString.of("a"), ByteString.EMPTY, 0, Set.of());
         for (int i = 0; i < 20; i++) {
-            propose(new Command.OfV3<>(put, Instant.EPOCH));
+            propose(new Command.V3Operation<>(put, Instant.EPOCH));
         }
 
         periodic.tick(Role.FOLLOWER);
         assertThat(store().keyspace().compactedRevision()).isEqualTo(-1);
         periodic.tick(Role.LEADER);
         assertThat(store().keyspace().compactedRevision()).isEqualTo(11);
-        assertThat(store().keyspace().isSweepLeft()).isTrue();
+        assertThat(store().keyspace().needsSweep()).isTrue();
         periodic.tick(Role.LEADER);
-        assertThat(store().keyspace().isSweepLeft()).isFalse();
+        assertThat(store().keyspace().needsSweep()).isFalse();
         Applied swept = consensus.applied();
         periodic.tick(Role.LEADER);
         assertThat(consensus.applied()).isSameAs(swept);
@@ -80,7 +80,7 @@ class V3PeriodicProposalsTest {
         return consensus.applied().state().v3();
     }
 
-    private record Nobody() implements StateListener {
+    private record NoOpListener() implements StateListener {
         @Override
         public void changed(Applied applied, Changes changes) {}
 

@@ -91,10 +91,10 @@ final class ReplicatedLog implements Consensus {
 
     synchronized <R> Committed<R> commit(Command<R> command) {
         Committed<R> result = append(command);
-        while (committed.state().v3().keyspace().isSweepLeft()) {
+        while (committed.state().v3().keyspace().needsSweep()) {
             append(new Command.Barrier(clock.instant()));
         }
-        if (command instanceof Command.OfV3<?> v3 && v3.request() instanceof V3Request.LeaseGrant) {
+        if (command instanceof Command.V3Operation<?> v3 && v3.request() instanceof V3Request.LeaseGrant) {
             lessor.tick();
         }
         return result;
@@ -286,8 +286,8 @@ final class ReplicatedLog implements Consensus {
         }
 
         @Override
-        public CompletableFuture<Optional<Duration>> left(long lease) {
-            return quorum().thenCompose(_ -> lessor.left(lease));
+        public CompletableFuture<Optional<Duration>> remaining(long lease) {
+            return quorum().thenCompose(_ -> lessor.remaining(lease));
         }
     }
 }

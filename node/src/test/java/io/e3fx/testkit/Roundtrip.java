@@ -2,7 +2,7 @@ package io.e3fx.testkit;
 
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.HttpChannel;
-import io.e3fx.launcher.client.NoAnswerException;
+import io.e3fx.launcher.client.NoResponseException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.node.api.http.InMemoryServer;
 import java.io.IOException;
@@ -82,7 +82,7 @@ final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
         try {
             if (!clock.awaitDone(timeout, head)) {
                 abort();
-                throw new NoAnswerException(timeout, new TimeoutException());
+                throw new NoResponseException(timeout, new TimeoutException());
             }
             return head.get();
         } catch (InterruptedException e) {

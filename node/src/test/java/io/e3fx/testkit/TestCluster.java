@@ -70,12 +70,12 @@ public final class TestCluster {
         this.flags = flags;
         List<String> names =
                 IntStream.rangeClosed(1, size).mapToObj(i -> "m" + i).toList();
-        Membership membership = Membership.founding(
+        Membership membership = Membership.initial(
                 names.stream().collect(Collectors.toMap(name -> name, TestCluster::peerUrls)), token);
-        State start = State.founding(membership)
+        State start = State.initial(membership)
                 .apply(new Command.RaiseFormat(DataFormat.TWO, now()))
                 .next();
-        log = new ReplicatedLog(start, MemberId.founding(peerUrls("m1"), token), kit.clock());
+        log = new ReplicatedLog(start, MemberId.initial(peerUrls("m1"), token), kit.clock());
         names.forEach(this::start);
         log.commit(new Command.DecideClusterVersion("3.4.0", now()));
         exchangeHeartbeats();
@@ -88,7 +88,7 @@ public final class TestCluster {
 
     private TestMember start(String name) {
         members.add(
-                new TestMember(this, kit.clock(), MemberId.founding(peerUrls(name), token), name, kit.freeEndpoint()));
+                new TestMember(this, kit.clock(), MemberId.initial(peerUrls(name), token), name, kit.freeEndpoint()));
         return members.getLast();
     }
 
@@ -129,7 +129,7 @@ public final class TestCluster {
 
     public TestMember addLearner() {
         String name = "m" + (members.size() + 1);
-        log.commit(new Command.AddLearner(MemberId.founding(peerUrls(name), token), peerUrls(name), now()));
+        log.commit(new Command.AddLearner(MemberId.initial(peerUrls(name), token), peerUrls(name), now()));
         return start(name);
     }
 
@@ -195,7 +195,7 @@ public final class TestCluster {
     /** Sets a v2 key in the committed state. */
     public void putV2(String key, String value) {
         var content = new Content.Value(io.e3fx.node.v2.Bytes.of(value));
-        log.commit(new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), now()));
+        log.commit(new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), now()));
     }
 
     public void delete(String key) {
@@ -262,17 +262,17 @@ public final class TestCluster {
 
     /** Commits any other v3 request, which must succeed. */
     public void commit(V3Request<?> request) {
-        require(log.commit(new Command.OfV3<>(request, now())).outcome());
+        require(log.commit(new Command.V3Operation<>(request, now())).outcome());
     }
 
     public void commit(V3AuthChange change) {
-        require(log.commit(new Command.OfV3Auth(change, new Caller.Member(), now()))
+        require(log.commit(new Command.ChangeV3Auth(change, new Caller.Member(), now()))
                 .outcome());
     }
 
     private static void require(V3Outcome<?> outcome) {
-        if (outcome instanceof V3Outcome.Refused<?> rejected) {
-            throw new IllegalStateException("rejected: " + rejected.refusal());
+        if (outcome instanceof V3Outcome.Rejected<?> rejected) {
+            throw new IllegalStateException("rejected: " + rejected.rejection());
         }
     }
 

@@ -74,7 +74,7 @@ public final class TestMember {
                 stats.metrics(),
                 apis.http(
                         member,
-                        flags.servesV2() ? V2Api.Offer.SERVED : V2Api.Offer.OFF,
+                        flags.servesV2() ? V2Api.Availability.SERVED : V2Api.Availability.OFF,
                         V2Limits.DEFAULT,
                         Optional.empty()),
                 apis.grpc(member, replica, limits, auth),
@@ -165,7 +165,7 @@ public final class TestMember {
     void exchangeHeartbeat(TestMember peer) {
         if (!peer.equals(this)
                 && Stream.of(this, peer).allMatch(member -> member.replica.link() != ReplicatedLog.Link.DISCONNECTED)) {
-            stats.metrics().peers().answered(peer.id.text(), Duration.ofMillis(1));
+            stats.metrics().peers().succeeded(peer.id.text(), Duration.ofMillis(1));
         }
     }
 

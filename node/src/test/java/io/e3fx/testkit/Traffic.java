@@ -37,11 +37,11 @@ public final class Traffic {
     }
 
     /**
-     * Drops the next matching response, running {@code meanwhile} after the request is executed and before the
+     * Drops the next matching response, running {@code concurrently} after the request is executed and before the
      * connection breaks.
      */
-    public void dropNextResponse(Predicate<SentRequest> filter, Runnable meanwhile) {
-        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.dropResponse(meanwhile)));
+    public void dropNextResponse(Predicate<SentRequest> filter, Runnable concurrently) {
+        rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.dropResponse(concurrently)));
     }
 
     /** The connection breaks before the member executes the next matching request. The client cannot know that. */

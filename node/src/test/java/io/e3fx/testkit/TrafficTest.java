@@ -53,7 +53,7 @@ class TrafficTest {
         Hold hold = cluster.traffic().holdNextRequest(SentRequest::isWrite);
 
         assertThatThrownBy(this::writeOnce).isInstanceOf(OutcomeUnknownException.class);
-        assertThat(kit.clock().since(0)).isEqualTo(ClientLimits.defaults().answerTimeout());
+        assertThat(kit.clock().since(0)).isEqualTo(ClientLimits.defaults().responseTimeout());
         assertThat(isApplied()).isFalse();
         hold.release();
         assertThat(isApplied()).isTrue();
@@ -78,7 +78,7 @@ class TrafficTest {
                 .setKey(ByteString.copyFromUtf8("/dir/key"))
                 .build();
         return client instanceof V3Client v3
-                ? v3.calls().ask(V3Method.PUT, put)
+                ? v3.calls().call(V3Method.PUT, put)
                 : ((V2Client) client).set("/dir/key", "value");
     }
 

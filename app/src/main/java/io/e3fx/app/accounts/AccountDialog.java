@@ -1,6 +1,6 @@
 package io.e3fx.app.accounts;
 
-import io.e3fx.app.accounts.AccountForm.Wrong;
+import io.e3fx.app.accounts.AccountForm.Violation;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
@@ -31,10 +31,10 @@ final class AccountDialog extends RequestDialog {
     private final Action kind;
     private final AccountsViewModel model;
     private final Consumer<AccountForm> done;
-    private final AccountSelection chosen;
+    private final AccountSelection selection;
     private final TextField name = new TextField();
     private final PasswordField password = new PasswordField();
-    private final PasswordField again = new PasswordField();
+    private final PasswordField confirmation = new PasswordField();
     private final FlowPane roles = new FlowPane();
     private final PermissionFields permission;
 
@@ -49,23 +49,23 @@ final class AccountDialog extends RequestDialog {
                 kind.isRemoval() ? Icon.DELETE : Icon.USERS,
                 page.text(
                         "accounts." + kind + ".title",
-                        kind.about(model.chosenProperty().get())),
+                        kind.targetName(model.selectionProperty().get())),
                 page.text("accounts." + kind + ".action"),
                 page.text("cancel"));
         this.page = page;
         this.kind = kind;
         this.model = model;
         this.done = done;
-        this.chosen = model.chosenProperty().get();
+        this.selection = model.selectionProperty().get();
         boolean hasRanges = page.cluster().session().has(Trait.RANGE_PERMISSIONS);
         permission = new PermissionFields(page.context().texts(), hasRanges, directory());
         if (kind.isRemoval()) {
             markDestructive();
         }
-        String sentence = sentence();
-        if (!sentence.isEmpty()) {
-            Label said = Nodes.paragraph(sentence, "dialog-sentence");
-            content().getChildren().add(said);
+        String message = message();
+        if (!message.isEmpty()) {
+            Label explanation = Nodes.paragraph(message, "dialog-sentence");
+            content().getChildren().add(explanation);
         }
         addFields();
     }
@@ -73,14 +73,14 @@ final class AccountDialog extends RequestDialog {
     private void addFields() {
         name.setId("accounts-name");
         password.setId("accounts-password");
-        again.setId("accounts-again");
+        confirmation.setId("accounts-again");
         roles.getStyleClass().add("accounts-choice");
         switch (kind) {
             case ENABLE, SET_PASSWORD -> addPassword(true);
             case SIGN_IN -> {
                 boolean isRejected = page.cluster().statusProperty().get().needsLogin();
-                Optional<String> rejected = chosen.asking().filter(_ -> isRejected);
-                name.setText(rejected.or(() -> chosen.user().map(User::name)).orElse(""));
+                Optional<String> rejected = selection.currentUser().filter(_ -> isRejected);
+                name.setText(rejected.or(() -> selection.user().map(User::name)).orElse(""));
                 add("accounts.name.user", name);
                 addPassword(false);
             }
@@ -89,7 +89,7 @@ final class AccountDialog extends RequestDialog {
                 addPassword(true);
                 addRoles(List.of());
             }
-            case SET_ROLES -> addRoles(chosen.user().map(User::roles).orElse(List.of()));
+            case SET_ROLES -> addRoles(selection.user().map(User::roles).orElse(List.of()));
             case ADD_ROLE -> {
                 add("accounts.name.role", name);
                 content().getChildren().add(permission);
@@ -106,12 +106,12 @@ final class AccountDialog extends RequestDialog {
     private void addPassword(boolean isNew) {
         add("accounts.password", password);
         if (isNew) {
-            add("accounts.again", again);
+            add("accounts.again", confirmation);
         }
     }
 
     private void addRoles(List<String> given) {
-        for (Role role : chosen.accounts().orElse(Accounts.UNKNOWN).roles()) {
+        for (Role role : selection.accounts().orElse(Accounts.UNKNOWN).roles()) {
             CheckBox box = new CheckBox(role.name());
             box.setMnemonicParsing(false);
             box.setSelected(given.contains(role.name()));
@@ -122,9 +122,9 @@ final class AccountDialog extends RequestDialog {
         }
     }
 
-    private String sentence() {
-        Accounts now = chosen.accounts().orElse(Accounts.UNKNOWN);
-        String about = kind.about(chosen);
+    private String message() {
+        Accounts now = selection.accounts().orElse(Accounts.UNKNOWN);
+        String about = kind.targetName(selection);
         return switch (kind) {
             case ENABLE ->
                 page.context()
@@ -146,9 +146,9 @@ final class AccountDialog extends RequestDialog {
                 page.text(
                         "accounts.FORBID.sentence",
                         about,
-                        chosen.line()
+                        selection.line()
                                 .flatMap(AccountSelection.Line::permission)
-                                .map(one -> PermissionTexts.words(
+                                .map(one -> PermissionTexts.describe(
                                         one, page.context().texts()))
                                 .orElse(""));
             case SIGN_IN ->
@@ -166,7 +166,7 @@ final class AccountDialog extends RequestDialog {
 
     /** The key prefix of the selected directory. */
     private String directory() {
-        Key path = page.cluster().chosenDirectory();
+        Key path = page.cluster().selectedDirectory();
         if (path.isRoot()) {
             return page.cluster().session().has(Trait.TEXT_PATHS) ? path.toString() : "";
         }
@@ -189,16 +189,16 @@ final class AccountDialog extends RequestDialog {
         AccountForm form = new AccountForm(
                 name.getText().strip(),
                 password.getText(),
-                again.getText(),
+                confirmation.getText(),
                 roles.getChildren().stream()
                         .map(CheckBox.class::cast)
                         .filter(CheckBox::isSelected)
                         .map(CheckBox::getText)
                         .collect(Collectors.toSet()),
                 permission.permission());
-        Optional<Wrong> wrong = form.wrong(kind, chosen.accounts().orElse(Accounts.UNKNOWN));
-        if (wrong.isPresent()) {
-            refuse(page.text("accounts.wrong." + wrong.get()));
+        Optional<Violation> violation = form.validate(kind, selection.accounts().orElse(Accounts.UNKNOWN));
+        if (violation.isPresent()) {
+            showError(page.text("accounts.wrong." + violation.get()));
             return;
         }
         action().setDisable(true);
@@ -206,17 +206,17 @@ final class AccountDialog extends RequestDialog {
             close();
             done.accept(form);
         };
-        Consumer<EtcdException> failed = failure -> refuse(sentence(failure));
+        Consumer<EtcdException> failed = failure -> showError(message(failure));
         if (kind == Action.SIGN_IN) {
-            model.signIn(AccountsTool.as(page, form.credentials(), chosen), succeeded, failed);
+            model.signIn(AccountsTool.as(page, form.credentials(), selection), succeeded, failed);
         } else {
-            model.apply(form.changes(kind, chosen), succeeded, failed);
+            model.apply(form.changes(kind, selection), succeeded, failed);
         }
     }
 
-    private String sentence(EtcdException problem) {
+    private String message(EtcdException problem) {
         return kind == Action.SIGN_IN && problem.is(Reason.PERMISSION_DENIED)
                 ? page.text("accounts.SIGN_IN.refused", name.getText().strip())
-                : page.context().sentences().apply(problem);
+                : page.context().failureMessages().apply(problem);
     }
 }

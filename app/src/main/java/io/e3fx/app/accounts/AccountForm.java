@@ -19,14 +19,14 @@ import java.util.Set;
  * the password.
  *
  * @param name the new user or role, or the user who signs in
- * @param again the password confirmation
+ * @param confirmation the password confirmation
  * @param roles the roles that the user should have
  * @param permission the permission to grant to the role
  */
-record AccountForm(String name, String password, String again, Set<String> roles, Permission permission) {
+record AccountForm(String name, String password, String confirmation, Set<String> roles, Permission permission) {
 
     /** A reason why the input is invalid. */
-    enum Wrong {
+    enum Violation {
         NAME,
         TAKEN,
         PASSWORD,
@@ -40,49 +40,49 @@ record AccountForm(String name, String password, String again, Set<String> roles
     }
 
     /** Returns the first validation error, if any. */
-    Optional<Wrong> wrong(Action action, Accounts now) {
+    Optional<Violation> validate(Action action, Accounts now) {
         return switch (action) {
-            case ENABLE, SET_PASSWORD -> wrongPassword();
-            case SIGN_IN -> wrongName().or(this::noPassword);
-            case ADD_USER -> wrongName().or(() -> taken(now.user(name))).or(this::wrongPassword);
-            case ADD_ROLE -> wrongName().or(() -> taken(now.role(name))).or(this::wrongKeys);
-            case ALLOW -> wrongKeys();
+            case ENABLE, SET_PASSWORD -> validatePassword();
+            case SIGN_IN -> validateName().or(this::noPassword);
+            case ADD_USER -> validateName().or(() -> taken(now.user(name))).or(this::validatePassword);
+            case ADD_ROLE -> validateName().or(() -> taken(now.role(name))).or(this::validateKeys);
+            case ALLOW -> validateKeys();
             case DISABLE, SET_ROLES, REMOVE_USER, FORBID, REMOVE_ROLE -> Optional.empty();
         };
     }
 
     /** A colon would end the name in the credentials, and a slash would end it in a v2 API path. */
-    private Optional<Wrong> wrongName() {
-        return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Wrong.NAME);
+    private Optional<Violation> validateName() {
+        return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Violation.NAME);
     }
 
-    private static Optional<Wrong> taken(Optional<?> there) {
-        return there.map(_ -> Wrong.TAKEN);
+    private static Optional<Violation> taken(Optional<?> existing) {
+        return existing.map(_ -> Violation.TAKEN);
     }
 
-    private Optional<Wrong> noPassword() {
-        return password.isEmpty() ? Optional.of(Wrong.PASSWORD) : Optional.empty();
+    private Optional<Violation> noPassword() {
+        return password.isEmpty() ? Optional.of(Violation.PASSWORD) : Optional.empty();
     }
 
-    private Optional<Wrong> wrongPassword() {
-        return noPassword().or(() -> password.equals(again) ? Optional.empty() : Optional.of(Wrong.DIFFERENT));
+    private Optional<Violation> validatePassword() {
+        return noPassword().or(() -> password.equals(confirmation) ? Optional.empty() : Optional.of(Violation.DIFFERENT));
     }
 
-    private Optional<Wrong> wrongKeys() {
+    private Optional<Violation> validateKeys() {
         return switch (permission.keys()) {
-            case Keys.Key(Bytes key) when key.isEmpty() -> Optional.of(Wrong.KEYS);
+            case Keys.Key(Bytes key) when key.isEmpty() -> Optional.of(Violation.KEYS);
             case Keys.Range(Bytes first, Bytes end)
-            when !end.isEmpty() && first.compareTo(end) >= 0 -> Optional.of(Wrong.ORDER);
+            when !end.isEmpty() && first.compareTo(end) >= 0 -> Optional.of(Violation.ORDER);
             case Keys.Key _, Keys.Prefix _, Keys.Range _ -> Optional.empty();
         };
     }
 
     /** Returns the changes to apply, in order. The input must be valid, and the action's target must be selected. */
-    List<AccountChange> changes(Action action, AccountSelection chosen) {
-        String user = chosen.user().map(User::name).orElse("");
-        String role = chosen.line().map(line -> line.role().name()).orElse("");
+    List<AccountChange> changes(Action action, AccountSelection selection) {
+        String user = selection.user().map(User::name).orElse("");
+        String role = selection.line().map(line -> line.role().name()).orElse("");
         return switch (action) {
-            case ENABLE -> enabling(chosen.accounts().orElseThrow(), password);
+            case ENABLE -> enabling(selection.accounts().orElseThrow(), password);
             case DISABLE -> List.of(new AccountChange.Disable());
             case SIGN_IN -> List.of();
             case ADD_USER -> {
@@ -92,14 +92,14 @@ record AccountForm(String name, String password, String again, Set<String> roles
                 yield changes;
             }
             case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
-            case SET_ROLES -> granting(chosen.user().orElseThrow());
+            case SET_ROLES -> granting(selection.user().orElseThrow());
             case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
-            case ADD_ROLE -> List.of(new AccountChange.AddRole(name), new AccountChange.Allow(name, permission));
-            case ALLOW -> List.of(new AccountChange.Allow(role, permission));
+            case ADD_ROLE -> List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
+            case ALLOW -> List.of(new AccountChange.GrantPermission(role, permission));
             case FORBID ->
-                List.of(new AccountChange.Forbid(
+                List.of(new AccountChange.RevokePermission(
                         role,
-                        chosen.line().flatMap(AccountSelection.Line::permission).orElseThrow()));
+                        selection.line().flatMap(AccountSelection.Line::permission).orElseThrow()));
             case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(role));
         };
     }
@@ -132,7 +132,7 @@ record AccountForm(String name, String password, String again, Set<String> roles
         if (now.role(Role.ROOT).isEmpty()) {
             changes.add(new AccountChange.AddRole(Role.ROOT));
         }
-        if (user.filter(there -> there.roles().contains(Role.ROOT)).isEmpty()) {
+        if (user.filter(existing -> existing.roles().contains(Role.ROOT)).isEmpty()) {
             changes.add(new AccountChange.GrantRole(Role.ROOT, Role.ROOT));
         }
         changes.add(new AccountChange.Enable());

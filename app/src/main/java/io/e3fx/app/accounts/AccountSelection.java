@@ -10,18 +10,18 @@ import java.util.Optional;
  * The selected user and permission, and the actions available for them. Immutable.
  *
  * @param accounts the users and roles as last read; empty before the first read
- * @param asking the user who is signed in
+ * @param currentUser the user who is signed in
  */
 record AccountSelection(
         Optional<Accounts> accounts,
-        Optional<String> asking,
+        Optional<String> currentUser,
         boolean isReadOnly,
         Optional<User> user,
         Optional<Line> line) {
 
     /** The state before the first read. */
-    static AccountSelection nothing(Optional<String> asking) {
-        return new AccountSelection(Optional.empty(), asking, false, Optional.empty(), Optional.empty());
+    static AccountSelection initial(Optional<String> currentUser) {
+        return new AccountSelection(Optional.empty(), currentUser, false, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -49,16 +49,16 @@ record AccountSelection(
         }
 
         /** The name of the user or role that this action applies to. */
-        String about(AccountSelection chosen) {
-            boolean isOfUser = this == SET_PASSWORD || this == SET_ROLES || this == REMOVE_USER;
-            return isOfUser
-                    ? chosen.user().map(User::name).orElse("")
-                    : chosen.line().map(line -> line.role().name()).orElse("");
+        String targetName(AccountSelection selection) {
+            boolean targetsUser = this == SET_PASSWORD || this == SET_ROLES || this == REMOVE_USER;
+            return targetsUser
+                    ? selection.user().map(User::name).orElse("")
+                    : selection.line().map(line -> line.role().name()).orElse("");
         }
     }
 
     /** A reason why an action is unavailable. */
-    enum Obstacle {
+    enum DisabledReason {
         /** Users and roles have not been read yet. */
         UNREAD,
         /** The connection is read-only. */
@@ -76,43 +76,43 @@ record AccountSelection(
     }
 
     /** Returns why the action is unavailable, or empty if it is available. */
-    Optional<Obstacle> obstacle(Action action) {
+    Optional<DisabledReason> disabledReason(Action action) {
         if (action == Action.SIGN_IN) {
             return Optional.empty();
         }
         if (accounts.isEmpty()) {
-            return Optional.of(Obstacle.UNREAD);
+            return Optional.of(DisabledReason.UNREAD);
         }
         if (accounts.get().scope() != Accounts.Scope.ALL) {
-            return Optional.of(Obstacle.NOT_ROOT);
+            return Optional.of(DisabledReason.NOT_ROOT);
         }
         if (isReadOnly) {
-            return Optional.of(Obstacle.READ_ONLY);
+            return Optional.of(DisabledReason.READ_ONLY);
         }
         return switch (action) {
             case ENABLE, DISABLE, SIGN_IN, ADD_USER, ADD_ROLE -> Optional.empty();
             case SET_PASSWORD -> missing(user);
-            case SET_ROLES, REMOVE_USER -> missing(user).or(this::ofUser);
-            case ALLOW, REMOVE_ROLE -> missing(line).or(this::ofRole);
-            case FORBID -> missing(line.flatMap(Line::permission)).or(this::ofRole);
+            case SET_ROLES, REMOVE_USER -> missing(user).or(this::userObstacle);
+            case ALLOW, REMOVE_ROLE -> missing(line).or(this::roleObstacle);
+            case FORBID -> missing(line.flatMap(Line::permission)).or(this::roleObstacle);
         };
     }
 
-    private static Optional<Obstacle> missing(Optional<?> chosen) {
-        return chosen.isPresent() ? Optional.empty() : Optional.of(Obstacle.NOTHING_CHOSEN);
+    private static Optional<DisabledReason> missing(Optional<?> selection) {
+        return selection.isPresent() ? Optional.empty() : Optional.of(DisabledReason.NOTHING_CHOSEN);
     }
 
-    private Optional<Obstacle> ofUser() {
-        if (accounts.filter(Accounts::isOn).isEmpty()) {
+    private Optional<DisabledReason> userObstacle() {
+        if (accounts.filter(Accounts::isEnabled).isEmpty()) {
             return Optional.empty();
         }
         if (user.filter(one -> one.name().equals(Role.ROOT)).isPresent()) {
-            return Optional.of(Obstacle.ROOT_USER);
+            return Optional.of(DisabledReason.ROOT_USER);
         }
-        return user.map(User::name).equals(asking) ? Optional.of(Obstacle.ONESELF) : Optional.empty();
+        return user.map(User::name).equals(currentUser) ? Optional.of(DisabledReason.ONESELF) : Optional.empty();
     }
 
-    private Optional<Obstacle> ofRole() {
-        return line.filter(one -> one.role().name().equals(Role.ROOT)).map(_ -> Obstacle.ROOT_ROLE);
+    private Optional<DisabledReason> roleObstacle() {
+        return line.filter(one -> one.role().name().equals(Role.ROOT)).map(_ -> DisabledReason.ROOT_ROLE);
     }
 }

@@ -8,7 +8,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
@@ -41,7 +41,7 @@ public final class AccountsTool implements Tool {
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         PageContext context = page.context();
-        AccountsView view = new AccountsView(model, context.texts(), context.sentences(), this::ask);
+        AccountsView view = new AccountsView(model, context.texts(), context.failureMessages(), this::openDialog);
         if (page.cluster().session().isSnapshot()) {
             view.hideCommands();
         }
@@ -58,37 +58,37 @@ public final class AccountsTool implements Tool {
 
     /** Prompts for a user name and password without opening the Access page. */
     public static void signIn(Page page) {
-        page.cluster().session().accounts().ifPresent(accounts -> new AccountsTool(page, accounts).ask(Action.SIGN_IN));
+        page.cluster().session().accounts().ifPresent(accounts -> new AccountsTool(page, accounts).openDialog(Action.SIGN_IN));
     }
 
-    private void ask(Action action) {
-        AccountSelection chosen = model.chosenProperty().get();
-        Runnable dialog = () -> new AccountDialog(page, action, model, form -> done(action, chosen, form)).show();
+    private void openDialog(Action action) {
+        AccountSelection selection = model.selectionProperty().get();
+        Runnable dialog = () -> new AccountDialog(page, action, model, form -> done(action, selection, form)).show();
         if (action == Action.SIGN_IN) {
             dialog.run();
         } else {
-            page.safeguard().sure(page.text("accounts." + action + ".title", action.about(chosen)), dialog);
+            page.safeguard().confirmIfProduction(page.text("accounts." + action + ".title", action.targetName(selection)), dialog);
         }
     }
 
-    private void done(Action action, AccountSelection chosen, AccountForm form) {
-        String name = form.name().isEmpty() ? action.about(chosen) : form.name();
-        boolean isOwnPassword = action == Action.SET_PASSWORD && chosen.asking().equals(Optional.of(name));
+    private void done(Action action, AccountSelection selection, AccountForm form) {
+        String name = form.name().isEmpty() ? action.targetName(selection) : form.name();
+        boolean isOwnPassword = action == Action.SET_PASSWORD && selection.currentUser().equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
-            page.host().showAgain(as(page, form.credentials(), chosen), AppCommand.REFRESH);
+            page.host().reopen(as(page, form.credentials(), selection), AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {
-            page.host().open(as(page, form.credentials(), chosen));
+            page.host().open(as(page, form.credentials(), selection));
         } else if (action == Action.ENABLE || isOwnPassword) {
             // The cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
-            page.host().showAgain(as(page, new Credentials(user, form.password()), chosen), OPEN);
+            page.host().reopen(as(page, new Credentials(user, form.password()), selection), OPEN);
         } else {
             page.host().toast(page.text("accounts." + action + ".done", name));
         }
     }
 
     /** Returns the connection settings for accessing the cluster as the given user. */
-    static ClusterAccess as(Page page, Credentials who, AccountSelection chosen) {
-        return page.cluster().session().access().as(who, chosen.accounts().orElse(Accounts.UNKNOWN));
+    static ConnectionSettings as(Page page, Credentials who, AccountSelection selection) {
+        return page.cluster().session().access().as(who, selection.accounts().orElse(Accounts.UNKNOWN));
     }
 }

@@ -3,13 +3,13 @@ package io.e3fx.app.accounts;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.accounts.AccountSelection.Line;
-import io.e3fx.app.accounts.AccountSelection.Obstacle;
+import io.e3fx.app.accounts.AccountSelection.DisabledReason;
 import io.e3fx.app.fx.Columns;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.PageHeader;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.User;
@@ -39,8 +39,8 @@ final class AccountsView extends BorderPane implements AutoCloseable {
 
     private final AccountsViewModel model;
     private final Texts texts;
-    private final ProblemTexts sentences;
-    private final Consumer<Action> ask;
+    private final FailureMessages failureMessages;
+    private final Consumer<Action> openDialog;
     private final Map<Action, Button> buttons = new EnumMap<>(Action.class);
     private final TableView<User> users = new TableView<>();
     private final TableView<Line> roles = new TableView<>();
@@ -48,24 +48,24 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     private final ListView<String> granted = new ListView<>();
     private final Label grantedTitle = Nodes.label("", "side-title");
     private final Label noGrants = Nodes.label("", "remark");
-    private final Label remark = Nodes.label("", "remark");
+    private final Label note = Nodes.label("", "remark");
     private final Subscriptions subscriptions = new Subscriptions();
     private boolean isShowing;
 
     /**
      * Creates the view. The model polls users and roles while the view is in a scene.
      *
-     * @param ask opens the dialog for an action
+     * @param openDialog opens the dialog for an action
      */
-    AccountsView(AccountsViewModel model, Texts texts, ProblemTexts sentences, Consumer<Action> ask) {
+    AccountsView(AccountsViewModel model, Texts texts, FailureMessages failureMessages, Consumer<Action> openDialog) {
         this.model = model;
         this.texts = texts;
-        this.sentences = sentences;
-        this.ask = ask;
+        this.failureMessages = failureMessages;
+        this.openDialog = openDialog;
         getStyleClass().add("accounts");
         state.setId("accounts-state");
-        remark.setId("accounts-remark");
-        remark.setWrapText(true);
+        note.setId("accounts-remark");
+        note.setWrapText(true);
         buildUsers();
         buildRoles();
         BorderPane left = half(
@@ -81,11 +81,11 @@ final class AccountsView extends BorderPane implements AutoCloseable {
                 button(Action.DISABLE),
                 button(Action.SIGN_IN)));
         setCenter(split);
-        setBottom(remark);
+        setBottom(note);
         subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
-        subscriptions.add(model.chosenProperty().subscribe(this::show));
+        subscriptions.add(model.selectionProperty().subscribe(this::show));
         subscriptions.add(model.problemProperty()
-                .subscribe(_ -> showRemark(model.chosenProperty().get())));
+                .subscribe(_ -> showNote(model.selectionProperty().get())));
     }
 
     @Override
@@ -131,7 +131,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
 
     private Button button(Action action) {
         Button button =
-                Nodes.button(icon(action), texts.get("accounts." + action), () -> ask.accept(action), Styles.SMALL);
+                Nodes.button(icon(action), texts.get("accounts." + action), () -> openDialog.accept(action), Styles.SMALL);
         button.setId("accounts-" + action);
         button.setMinWidth(USE_PREF_SIZE);
         buttons.put(action, button);
@@ -157,7 +157,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         users.getColumns().add(column("roles", 220, user -> String.join(", ", user.roles())));
         users.getSelectionModel().selectedItemProperty().subscribe(user -> {
             if (!isShowing && user != null) {
-                model.choose(user);
+                model.select(user);
             }
         });
     }
@@ -169,7 +169,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         roles.getColumns().add(column("keys", 260, line -> PermissionTexts.keys(line, texts)));
         roles.getSelectionModel().selectedItemProperty().subscribe(line -> {
             if (!isShowing && line != null) {
-                model.choose(line);
+                model.select(line);
             }
         });
     }
@@ -199,9 +199,9 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         show(roles, now.accounts().map(AccountsViewModel::lines), now.line());
         isShowing = false;
         showGrants(now);
-        boolean isOn = now.accounts().filter(Accounts::isOn).isPresent();
+        boolean isOn = now.accounts().filter(Accounts::isEnabled).isPresent();
         buttons.forEach((action, button) -> {
-            button.setDisable(now.obstacle(action).isPresent());
+            button.setDisable(now.disabledReason(action).isPresent());
             boolean isForOn = action == Action.DISABLE || action == Action.SIGN_IN;
             Nodes.show(button, isOn ? action != Action.ENABLE : !isForOn);
         });
@@ -209,36 +209,36 @@ final class AccountsView extends BorderPane implements AutoCloseable {
                 now.accounts().isEmpty()
                         ? texts.get("tree.loading")
                         : isOn
-                                ? now.asking()
+                                ? now.currentUser()
                                         .map(user -> texts.get("accounts.on.as", user))
                                         .orElse(texts.get("accounts.on"))
                                 : texts.get("accounts.off"));
-        showRemark(now);
+        showNote(now);
     }
 
-    private <T> void show(TableView<T> table, Optional<List<T>> items, Optional<T> chosen) {
+    private <T> void show(TableView<T> table, Optional<List<T>> items, Optional<T> selected) {
         List<T> shown = items.orElse(List.of());
         if (!shown.equals(table.getItems())) {
             table.getItems().setAll(shown);
         }
-        if (!Optional.ofNullable(table.getSelectionModel().getSelectedItem()).equals(chosen)) {
+        if (!Optional.ofNullable(table.getSelectionModel().getSelectedItem()).equals(selected)) {
             table.getSelectionModel().clearSelection();
-            chosen.ifPresent(table.getSelectionModel()::select);
+            selected.ifPresent(table.getSelectionModel()::select);
         }
         ((Label) table.getPlaceholder()).setText(items.isPresent() ? texts.get("accounts.nobody") : "");
     }
 
     /** Explains why actions are unavailable, unless the reason is just an empty selection. */
-    private void showRemark(AccountSelection now) {
-        List<String> said = new ArrayList<>();
-        model.problemProperty().get().map(sentences).ifPresent(said::add);
+    private void showNote(AccountSelection now) {
+        List<String> messages = new ArrayList<>();
+        model.problemProperty().get().map(failureMessages).ifPresent(messages::add);
         Stream.of(Action.values())
-                .flatMap(action -> now.obstacle(action).stream())
+                .flatMap(action -> now.disabledReason(action).stream())
                 .distinct()
-                .filter(one -> one != Obstacle.UNREAD && one != Obstacle.NOTHING_CHOSEN)
+                .filter(one -> one != DisabledReason.UNREAD && one != DisabledReason.NOTHING_CHOSEN)
                 .map(one -> texts.get("accounts.obstacle." + one))
-                .forEach(said::add);
-        remark.setText(texts.join(said.stream()));
-        Nodes.show(remark, !said.isEmpty());
+                .forEach(messages::add);
+        note.setText(texts.join(messages.stream()));
+        Nodes.show(note, !messages.isEmpty());
     }
 }

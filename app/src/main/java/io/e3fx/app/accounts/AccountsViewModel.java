@@ -3,7 +3,7 @@ package io.e3fx.app.accounts;
 import io.e3fx.app.accounts.AccountSelection.Line;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.Polling;
 import io.e3fx.launcher.client.AccountChange;
@@ -22,12 +22,12 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** The users and roles of a cluster, polled while they are on screen. Confined to the FX thread. */
 public final class AccountsViewModel implements AutoCloseable {
 
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final ClusterAccounts cluster;
     private final Background background;
     private final Latest reading;
-    private final ReadOnlyObjectWrapper<AccountSelection> chosen;
+    private final ReadOnlyObjectWrapper<AccountSelection> selection;
     private final ReadOnlyObjectWrapper<Optional<EtcdException>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private boolean isWatched;
@@ -36,12 +36,12 @@ public final class AccountsViewModel implements AutoCloseable {
         this.cluster = cluster;
         this.background = background;
         this.reading = new Latest(background);
-        this.chosen = new ReadOnlyObjectWrapper<>(AccountSelection.nothing(cluster.user()));
+        this.selection = new ReadOnlyObjectWrapper<>(AccountSelection.initial(cluster.user()));
     }
 
     /** The users and roles, and the current selection. */
-    ReadOnlyObjectProperty<AccountSelection> chosenProperty() {
-        return chosen.getReadOnlyProperty();
+    ReadOnlyObjectProperty<AccountSelection> selectionProperty() {
+        return selection.getReadOnlyProperty();
     }
 
     /** The failure of the last read, if any. */
@@ -69,18 +69,18 @@ public final class AccountsViewModel implements AutoCloseable {
     }
 
     public void setReadOnly(boolean isReadOnly) {
-        AccountSelection now = chosen.get();
-        chosen.set(new AccountSelection(now.accounts(), now.asking(), isReadOnly, now.user(), now.line()));
+        AccountSelection now = selection.get();
+        selection.set(new AccountSelection(now.accounts(), now.currentUser(), isReadOnly, now.user(), now.line()));
     }
 
-    void choose(User user) {
-        AccountSelection now = chosen.get();
-        chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), Optional.of(user), now.line()));
+    void select(User user) {
+        AccountSelection now = selection.get();
+        selection.set(new AccountSelection(now.accounts(), now.currentUser(), now.isReadOnly(), Optional.of(user), now.line()));
     }
 
-    void choose(Line line) {
-        AccountSelection now = chosen.get();
-        chosen.set(new AccountSelection(now.accounts(), now.asking(), now.isReadOnly(), now.user(), Optional.of(line)));
+    void select(Line line) {
+        AccountSelection now = selection.get();
+        selection.set(new AccountSelection(now.accounts(), now.currentUser(), now.isReadOnly(), now.user(), Optional.of(line)));
     }
 
     void apply(List<AccountChange> changes, Runnable done, Consumer<EtcdException> failed) {
@@ -100,7 +100,7 @@ public final class AccountsViewModel implements AutoCloseable {
     }
 
     /** Checks whether the cluster accepts the credentials in {@code access}. */
-    void signIn(ClusterAccess access, Runnable done, Consumer<EtcdException> failed) {
+    void signIn(ConnectionSettings access, Runnable done, Consumer<EtcdException> failed) {
         var _ = background.request(
                 () -> {
                     ClusterAccounts.checkLogin(access);
@@ -119,21 +119,21 @@ public final class AccountsViewModel implements AutoCloseable {
         if (isWatched) {
             reading.request(pause, () -> Polling.read(cluster::read), this::show, failure -> {
                 problem.set(Optional.of(failure));
-                read(PAUSE);
+                read(POLL_INTERVAL);
             });
         }
     }
 
     private void show(Accounts accounts) {
         problem.set(Optional.empty());
-        AccountSelection now = chosen.get();
-        chosen.set(new AccountSelection(
+        AccountSelection now = selection.get();
+        selection.set(new AccountSelection(
                 Optional.of(accounts),
-                now.asking(),
+                now.currentUser(),
                 now.isReadOnly(),
                 now.user().flatMap(user -> accounts.user(user.name())),
                 now.line().flatMap(line -> same(line, accounts))));
-        read(PAUSE);
+        read(POLL_INTERVAL);
     }
 
     /** Finds the row with the same role and keys, or else the role's first row. */

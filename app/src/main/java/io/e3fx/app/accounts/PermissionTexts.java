@@ -17,8 +17,8 @@ final class PermissionTexts {
     private PermissionTexts() {}
 
     /** The access and the keys in one line. */
-    static String words(Permission permission, Texts texts) {
-        return texts.get("accounts.may." + permission.access()) + ": " + words(permission.keys(), texts);
+    static String describe(Permission permission, Texts texts) {
+        return texts.get("accounts.may." + permission.access()) + ": " + describe(permission.keys(), texts);
     }
 
     static String access(Line line, Texts texts) {
@@ -32,7 +32,7 @@ final class PermissionTexts {
     static String keys(Line line, Texts texts) {
         return isRoot(line)
                 ? texts.get("accounts.keys.all")
-                : line.permission().map(one -> words(one.keys(), texts)).orElse("");
+                : line.permission().map(one -> describe(one.keys(), texts)).orElse("");
     }
 
     /** One line for each permission that the user has through a role. */
@@ -48,7 +48,7 @@ final class PermissionTexts {
             return Stream.of(texts.get("accounts.may.everything"));
         }
         return accounts.role(name)
-                .map(role -> role.permissions().stream().map(one -> words(one, texts)))
+                .map(role -> role.permissions().stream().map(one -> describe(one, texts)))
                 .orElseGet(() -> Stream.of(texts.get("accounts.granted.unknown")));
     }
 
@@ -56,7 +56,7 @@ final class PermissionTexts {
         return line.role().name().equals(Role.ROOT);
     }
 
-    private static String words(Keys keys, Texts texts) {
+    private static String describe(Keys keys, Texts texts) {
         return switch (keys) {
             case Keys.Key(Bytes name) -> name.toString();
             case Keys.Prefix(Bytes start) when start.isEmpty() -> texts.get("accounts.keys.all");

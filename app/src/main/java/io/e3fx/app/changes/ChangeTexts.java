@@ -1,13 +1,13 @@
 package io.e3fx.app.changes;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.launcher.client.ClientException;
@@ -17,11 +17,11 @@ import io.e3fx.launcher.client.EtcdException;
 public final class ChangeTexts {
 
     private final Texts texts;
-    private final ProblemTexts sentences;
+    private final FailureMessages failureMessages;
 
-    public ChangeTexts(Texts texts, ProblemTexts sentences) {
+    public ChangeTexts(Texts texts, FailureMessages failureMessages) {
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
     }
 
     /** Describes the action of a journal entry, without the path. */
@@ -58,10 +58,10 @@ public final class ChangeTexts {
 
     /** Summarizes the result of a task. */
     public String report(TaskReport report) {
-        int troubles = report.failedCount();
+        int failedCount = report.failedCount();
         return texts.join(
                 texts.get("report.done", report.applied().done(texts)),
-                troubles == 0 ? "" : texts.get("report.left", troubles),
+                failedCount == 0 ? "" : texts.get("report.left", failedCount),
                 switch (report.end()) {
                     case COMPLETE -> "";
                     case CANCELLED -> texts.get("report.cancelled");
@@ -70,21 +70,21 @@ public final class ChangeTexts {
     }
 
     /** Explains why a key was left unchanged. */
-    public String trouble(TaskFailure failure) {
+    public String describeFailure(TaskFailure failure) {
         return switch (failure) {
             case TaskFailure.Changed(var _, var _, var now) ->
                 texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
             case TaskFailure.Blocked blocked -> blocked(blocked, texts);
             case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
-            case TaskFailure.RanOut _ -> texts.get("trouble.ranOut");
+            case TaskFailure.Expired _ -> texts.get("trouble.ranOut");
             case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
             case TaskFailure.Permanent _ -> texts.get("trouble.permanent");
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
-            case TaskFailure.Impossible(var _, UndoRefusal obstacle) -> texts.get("obstacle." + obstacle);
-            case TaskFailure.Failed(var _, var problem) -> sentences.apply(problem);
+            case TaskFailure.Impossible(var _, UndoRejection blocker) -> texts.get("obstacle." + blocker);
+            case TaskFailure.Failed(var _, var problem) -> failureMessages.apply(problem);
             case TaskFailure.Unknown _ ->
-                sentences.apply(new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, ""));
+                failureMessages.apply(new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, ""));
         };
     }
 

@@ -32,14 +32,14 @@ final class ChangedDialog extends RequestDialog {
                 context.texts().get("run.close"));
         this.open = open;
         Texts texts = context.texts();
-        Label sentence = Nodes.paragraph(texts.get("changes.conflict.sentence"), "dialog-sentence");
+        Label message = Nodes.paragraph(texts.get("changes.conflict.sentence"), "dialog-sentence");
         ComparisonView comparison = new ComparisonView(context.background(), texts);
         comparison.getStyleClass().add("in-dialog");
         comparison.show(
                 texts.get("changes.conflict.sides", side(changed.wanted(), texts), side(changed.now(), texts)),
                 value(changed.wanted()),
                 value(changed.now()));
-        content().getChildren().addAll(Nodes.label(changed.key().toString(), "dialog-path"), sentence, comparison);
+        content().getChildren().addAll(Nodes.label(changed.key().toString(), "dialog-path"), message, comparison);
         widen();
         onClosed(comparison::close);
     }

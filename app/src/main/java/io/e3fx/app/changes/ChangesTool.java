@@ -44,15 +44,15 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         undo = new UndoCommands(page, changes);
         copies = new CopyCommands(page);
         PageContext context = page.context();
-        ChangeTexts texts = new ChangeTexts(context.texts(), context.sentences());
+        ChangeTexts texts = new ChangeTexts(context.texts(), context.failureMessages());
         changesView = new ChangesView(changes, texts, this, new ComparisonView(context.background(), context.texts()));
         tasksView = new TasksView(tasks, texts);
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        commands.on(UNDO, () -> takeNextOrTypedText(Direction.UNDO, panes))
-                .on(REDO, () -> takeNextOrTypedText(Direction.REDO, panes));
+        commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
+                .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
         panes.add("changes", page.text("changes.title"), Icon.HISTORY, changesView);
         StringProperty title = panes.add("tasks", page.text("tasks.title"), Icon.CHECK, tasksView);
         subscriptions.add(tasks.runningCountProperty()
@@ -83,17 +83,17 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     }
 
     @Override
-    public void take(long number, Direction direction) {
-        undo.take(number, direction);
+    public void undoOrRedo(long number, Direction direction) {
+        undo.undoOrRedo(number, direction);
     }
 
     @Override
-    public void takeNext(Direction direction) {
-        undo.takeNext(direction);
+    public void undoOrRedoNext(Direction direction) {
+        undo.undoOrRedoNext(direction);
     }
 
     /** A system menu bar intercepts the shortcut, so it must be forwarded to a focused text control. */
-    private void takeNextOrTypedText(Direction direction, ToolPanes panes) {
+    private void undoOrRedoInFocus(Direction direction, ToolPanes panes) {
         boolean isUndo = direction == Direction.UNDO;
         Node focused = page.host().window().getScene().getFocusOwner();
         switch (focused) {
@@ -115,7 +115,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
             }
             case null, default -> {
                 if (panes.showsKeys()) {
-                    takeNext(direction);
+                    undoOrRedoNext(direction);
                 } else {
                     // On another page the user means a change made there, which is not in the journal.
                     panes.open("changes");

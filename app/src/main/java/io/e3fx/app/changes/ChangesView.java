@@ -40,15 +40,15 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final KeyCombination UNDO = KeyCombination.valueOf("Shortcut+Z");
     private static final KeyCombination REDO = KeyCombination.valueOf("Shortcut+Y");
-    private static final KeyCombination REDO_TOO = KeyCombination.valueOf("Shortcut+Shift+Z");
+    private static final KeyCombination REDO_ALTERNATIVE = KeyCombination.valueOf("Shortcut+Shift+Z");
 
     /** Callbacks to the enclosing window. */
     public interface Actions extends EntryPane.Actions {
         /** Undoes or redoes the journal entry with the given number. */
-        void take(long number, Direction direction);
+        void undoOrRedo(long number, Direction direction);
 
         /** Undoes the latest change, or redoes the most recently undone one. */
-        void takeNext(Direction direction);
+        void undoOrRedoNext(Direction direction);
     }
 
     private final Actions actions;
@@ -73,9 +73,9 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         redo = button(Icon.RESTART, "changes.redo", Direction.REDO);
         details = new EntryPane(texts, actions, comparison);
         buildTable();
-        Label remark = Nodes.label(texts.get("changes.remark"), "remark", "footer-text");
-        remark.setTooltip(new Tooltip(texts.get("changes.remark")));
-        HBox bar = new HBox(undo, redo, Nodes.spacer(), remark);
+        Label note = Nodes.label(texts.get("changes.remark"), "remark", "footer-text");
+        note.setTooltip(new Tooltip(texts.get("changes.remark")));
+        HBox bar = new HBox(undo, redo, Nodes.spacer(), note);
         bar.setAlignment(Pos.CENTER_LEFT);
         bar.getStyleClass().add("tool-head");
         ScrollPane scrolled = new ScrollPane(details);
@@ -87,12 +87,12 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
             part.setMinHeight(0);
         }
         split.setDividerPositions(0.6);
-        empty.say(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
+        empty.display(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.journalProperty().subscribe(this::show));
-        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected()));
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     }
 
     private Button button(Icon icon, String name, Direction direction) {
-        Button button = Nodes.button(icon, texts.get(name), () -> take(direction), Styles.SMALL);
+        Button button = Nodes.button(icon, texts.get(name), () -> undoOrRedo(direction), Styles.SMALL);
         button.setId(name.replace('.', '-'));
         return button;
     }
@@ -137,7 +137,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
     /** The selection follows the newest entry unless the user has selected an older one. */
     private void show(Journal journal) {
         Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
-                ? chosen().map(JournalEntry::number)
+                ? selected().map(JournalEntry::number)
                 : Optional.empty();
         table.getItems().setAll(journal.entries().reversed());
         other.flatMap(journal::entry)
@@ -145,25 +145,25 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
                         table.getSelectionModel()::select,
                         () -> table.getSelectionModel().selectFirst());
         Nodes.show(empty, journal.entries().isEmpty());
-        showChosen();
+        showSelected();
     }
 
-    private Optional<JournalEntry> chosen() {
+    private Optional<JournalEntry> selected() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
-    private void showChosen() {
-        Optional<JournalEntry> chosen = chosen();
-        details.show(chosen);
-        undo.setDisable(chosen.filter(
+    private void showSelected() {
+        Optional<JournalEntry> selected = selected();
+        details.show(selected);
+        undo.setDisable(selected.filter(
                         entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED))
                 .isEmpty());
         redo.setDisable(
-                chosen.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE)).isEmpty());
+                selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE)).isEmpty());
     }
 
-    private void take(Direction direction) {
-        chosen().ifPresent(entry -> actions.take(entry.number(), direction));
+    private void undoOrRedo(Direction direction) {
+        selected().ifPresent(entry -> actions.undoOrRedo(entry.number(), direction));
     }
 
     private void pressed(KeyEvent press) {
@@ -171,10 +171,10 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
             return;
         }
         if (UNDO.match(press)) {
-            actions.takeNext(Direction.UNDO);
+            actions.undoOrRedoNext(Direction.UNDO);
             press.consume();
-        } else if (REDO.match(press) || REDO_TOO.match(press)) {
-            actions.takeNext(Direction.REDO);
+        } else if (REDO.match(press) || REDO_ALTERNATIVE.match(press)) {
+            actions.undoOrRedoNext(Direction.REDO);
             press.consume();
         } else if (press.getCode() == KeyCode.ENTER && table.equals(press.getTarget())) {
             details.openKey();

@@ -6,7 +6,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
-import io.e3fx.keyspace.undo.JournalKeeper;
+import io.e3fx.keyspace.undo.JournalHolder;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.keyspace.undo.OwnWrites;
@@ -29,33 +29,33 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class ChangesViewModel {
 
     /** The confirmations and notifications of undo and redo. */
-    public interface Talk {
+    public interface Prompts {
         /** Warns that the values to restore have lost their non-UTF-8 bytes, and proceeds only if the user confirms. */
-        void askAboutLostBytes(List<Key> keys, Runnable goOn);
+        void confirmLostBytes(List<Key> keys, Runnable proceed);
 
         /** Confirms an undo or redo, or proceeds immediately if no confirmation is needed. */
-        default void askBefore(Direction direction, JournalEntry entry, Runnable goOn) {
-            goOn.run();
+        default void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
+            proceed.run();
         }
 
         /** Reports the result of an undo or redo. */
-        void tell(Direction direction, JournalEntry entry, TaskReport report);
+        void showResult(Direction direction, JournalEntry entry, TaskReport report);
 
         /** Reports that too many tasks are running. */
-        void tellBusy();
+        void showBusy();
 
         /** Reports that there is nothing to undo or redo. */
-        void tellNothing(Direction direction);
+        void showNothingToDo(Direction direction);
     }
 
     private final Background background;
     private final TasksViewModel tasks;
-    private final JournalKeeper keeper;
+    private final JournalHolder journalHolder;
     private final JournaledKeys keys;
     private final OwnWrites own = new OwnWrites();
     private final AtomicBoolean isPosted = new AtomicBoolean();
     private final ReadOnlyObjectWrapper<Journal> journal;
-    private boolean isUnderWay;
+    private boolean isRunning;
 
     /**
      * Creates a model with an empty journal.
@@ -72,10 +72,10 @@ public final class ChangesViewModel {
         this.background = background;
         this.tasks = tasks;
         JournalLimits limits = JournalLimits.defaults();
-        keeper = new JournalKeeper(limits, this::changed);
-        journal = new ReadOnlyObjectWrapper<>(keeper.journal());
+        journalHolder = new JournalHolder(limits, this::changed);
+        journal = new ReadOnlyObjectWrapper<>(journalHolder.journal());
         keys = new JournaledKeys(
-                cluster, keeper, limits, clock, event -> background.mailbox().post(() -> silent.accept(event)), own);
+                cluster, journalHolder, limits, clock, event -> background.mailbox().post(() -> silent.accept(event)), own);
     }
 
     /** Returns access to the cluster's keys that records every write in the journal. */
@@ -95,45 +95,45 @@ public final class ChangesViewModel {
     }
 
     /** Undoes the latest change, or redoes the most recently undone one. */
-    public void takeNext(Direction direction, Talk talk) {
-        Journal now = keeper.journal();
+    public void undoOrRedoNext(Direction direction, Prompts prompts) {
+        Journal now = journalHolder.journal();
         Optional<JournalEntry> next = direction == Direction.UNDO ? now.nextUndo() : now.nextRedo();
-        next.ifPresentOrElse(entry -> take(entry.number(), direction, talk), () -> talk.tellNothing(direction));
+        next.ifPresentOrElse(entry -> undoOrRedo(entry.number(), direction, prompts), () -> prompts.showNothingToDo(direction));
     }
 
     /** Undoes or redoes an entry. Does nothing while another undo or redo is running. */
-    public void take(long number, Direction direction, Talk talk) {
-        Optional<JournalEntry> entry = keeper.journal().entry(number);
-        if (!isUnderWay && entry.isPresent()) {
-            talk.askBefore(direction, entry.get(), () -> take(entry.get(), direction, talk));
+    public void undoOrRedo(long number, Direction direction, Prompts prompts) {
+        Optional<JournalEntry> entry = journalHolder.journal().entry(number);
+        if (!isRunning && entry.isPresent()) {
+            prompts.confirm(direction, entry.get(), () -> undoOrRedo(entry.get(), direction, prompts));
         }
     }
 
-    private void take(JournalEntry entry, Direction direction, Talk talk) {
-        if (isUnderWay) {
+    private void undoOrRedo(JournalEntry entry, Direction direction, Prompts prompts) {
+        if (isRunning) {
             return;
         }
-        List<Key> damaged = UndoRun.damaged(entry, direction);
-        if (damaged.isEmpty()) {
-            start(entry, direction, talk);
+        List<Key> corrupt = UndoRun.corrupt(entry, direction);
+        if (corrupt.isEmpty()) {
+            start(entry, direction, prompts);
         } else {
-            talk.askAboutLostBytes(damaged, () -> start(entry, direction, talk));
+            prompts.confirmLostBytes(corrupt, () -> start(entry, direction, prompts));
         }
     }
 
-    private void start(JournalEntry entry, Direction direction, Talk talk) {
+    private void start(JournalEntry entry, Direction direction, Prompts prompts) {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
-        isUnderWay = true;
+        isRunning = true;
         boolean isStarted = tasks.start(
                 new TaskLabel(activity, entry.label().subject()),
-                monitor -> new UndoRun(keys.persistent(monitor::isCancelled), entry, direction).run(monitor),
+                monitor -> new UndoRun(keys.withRetries(monitor::isCancelled), entry, direction).run(monitor),
                 report -> {
-                    isUnderWay = false;
-                    talk.tell(direction, entry, report);
+                    isRunning = false;
+                    prompts.showResult(direction, entry, report);
                 });
         if (!isStarted) {
-            isUnderWay = false;
-            talk.tellBusy();
+            isRunning = false;
+            prompts.showBusy();
         }
     }
 
@@ -141,7 +141,7 @@ public final class ChangesViewModel {
         if (isPosted.compareAndSet(false, true)) {
             background.mailbox().post(() -> {
                 isPosted.set(false);
-                journal.set(keeper.journal());
+                journal.set(journalHolder.journal());
             });
         }
     }

@@ -90,21 +90,21 @@ public final class EntryPane extends VBox implements AutoCloseable {
         compare.getStyleClass().add(Styles.SMALL);
         compare.setOnAction(_ -> showItem());
         VBox.setVgrow(comparison, Priority.ALWAYS);
-        HBox foot = new HBox(compare, Nodes.spacer(), copyAs);
-        foot.getStyleClass().add("entry-foot");
-        getChildren().addAll(items, sides, comparison, foot);
+        HBox footer = new HBox(compare, Nodes.spacer(), copyAs);
+        footer.getStyleClass().add("entry-foot");
+        getChildren().addAll(items, sides, comparison, footer);
         items.getSelectionModel().selectedItemProperty().subscribe(_ -> showItem());
     }
 
     void show(Optional<JournalEntry> entry) {
-        int chosen = items.getSelectionModel().getSelectedIndex();
+        int selected = items.getSelectionModel().getSelectedIndex();
         boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
         shown = entry;
         entry.ifPresentOrElse(
                 now -> items.getItems().setAll(now.items()),
                 () -> items.getItems().clear());
         Nodes.show(items, entry.filter(now -> now.items().size() > 1).isPresent());
-        items.getSelectionModel().select(isSame && chosen >= 0 ? chosen : 0);
+        items.getSelectionModel().select(isSame && selected >= 0 ? selected : 0);
         showItem();
     }
 

@@ -12,32 +12,32 @@ import javafx.stage.Window;
 /** Asks for confirmation before writing values that have lost their non-UTF-8 bytes. */
 final class LostBytesDialog extends RequestDialog {
 
-    private static final int MOST_SHOWN = 5;
+    private static final int MAX_SHOWN = 5;
 
-    private final Runnable goOn;
+    private final Runnable proceed;
 
-    LostBytesDialog(Window owner, List<Key> keys, Texts texts, Runnable goOn) {
+    LostBytesDialog(Window owner, List<Key> keys, Texts texts, Runnable proceed) {
         super(
                 owner,
                 Icon.WARNING,
                 texts.get("changes.lost.title"),
                 texts.get("changes.lost.action"),
                 texts.get("cancel"));
-        this.goOn = goOn;
+        this.proceed = proceed;
         markDestructive();
         keys.stream()
-                .limit(MOST_SHOWN)
+                .limit(MAX_SHOWN)
                 .forEach(key -> content().getChildren().add(Nodes.label(key.toString(), "dialog-path")));
-        if (keys.size() > MOST_SHOWN) {
+        if (keys.size() > MAX_SHOWN) {
             content().getChildren().add(Nodes.label("\u2026", "dialog-path"));
         }
-        Label sentence = Nodes.paragraph(texts.get("changes.lost.sentence", keys.size()), "dialog-sentence");
-        content().getChildren().add(sentence);
+        Label message = Nodes.paragraph(texts.get("changes.lost.sentence", keys.size()), "dialog-sentence");
+        content().getChildren().add(message);
     }
 
     @Override
     protected void send() {
         close();
-        goOn.run();
+        proceed.run();
     }
 }

@@ -16,9 +16,9 @@ public record Task(long number, TaskLabel label, Instant startedAt, State state)
          * The task is in progress.
          *
          * @param totalCount the total number of steps; 0 while unknown
-         * @param isEnding whether cancellation was requested
+         * @param isCancelling whether cancellation was requested
          */
-        record Running(int doneCount, int totalCount, boolean isEnding) implements State {}
+        record Running(int doneCount, int totalCount, boolean isCancelling) implements State {}
 
         record Finished(TaskReport report, Instant at) implements State {}
     }

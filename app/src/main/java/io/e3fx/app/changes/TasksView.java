@@ -38,7 +38,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final Subscriptions subscriptions = new Subscriptions();
     private long newest;
-    private long chosen;
+    private long selectedNumber;
 
     public TasksView(TasksViewModel model, ChangeTexts texts) {
         this.model = model;
@@ -55,7 +55,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         });
         failures.setId("tasks-troubles");
         failures.setAccessibleText(texts.get("tasks.troubles.accessible"));
-        failures.setCellFactory(_ -> new TroubleCell());
+        failures.setCellFactory(_ -> new FailureCell());
         outcome.getStyleClass().add("task-outcome");
         VBox report = new VBox(outcome, failures);
         report.setMinWidth(240);
@@ -67,7 +67,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         clear.setId("tasks-clear");
         HBox bar = new HBox(Nodes.spacer(), clear);
         bar.getStyleClass().add("tool-head");
-        empty.say(Icon.CHECK, texts.get("tasks.empty.title"), texts.get("tasks.empty.sentence"));
+        empty.display(Icon.CHECK, texts.get("tasks.empty.title"), texts.get("tasks.empty.sentence"));
         setTop(bar);
         setCenter(new StackPane(split, empty));
         subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
@@ -89,7 +89,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         clear.setDisable(model.tasks().stream().allMatch(Task::isRunning));
         long newestNow =
                 model.tasks().stream().mapToLong(Task::number).findFirst().orElse(0);
-        long wanted = chosen == newest ? newestNow : chosen;
+        long wanted = selectedNumber == newest ? newestNow : selectedNumber;
         newest = newestNow;
         if (selected().isEmpty() || selected().get().number() != wanted) {
             model.tasks().stream()
@@ -106,7 +106,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
 
     private void showReport() {
         Optional<Task> task = selected();
-        chosen = task.map(Task::number).orElse(chosen);
+        selectedNumber = task.map(Task::number).orElse(selectedNumber);
         Optional<TaskReport> report = task.map(Task::state)
                 .filter(Task.State.Finished.class::isInstance)
                 .map(state -> ((Task.State.Finished) state).report());
@@ -157,10 +157,10 @@ public final class TasksView extends BorderPane implements AutoCloseable {
             Nodes.show(progress, task.isRunning());
             Nodes.show(cancel, task.isRunning());
             switch (task.state()) {
-                case Task.State.Running(int done, int total, boolean isEnding) -> {
+                case Task.State.Running(int done, int total, boolean isCancelling) -> {
                     progress.setProgress(total == 0 ? ProgressBar.INDETERMINATE_PROGRESS : (double) done / total);
-                    state.setText(isEnding ? texts.get("tasks.ending") : texts.get("tasks.progress", done, total));
-                    cancel.setDisable(isEnding);
+                    state.setText(isCancelling ? texts.get("tasks.ending") : texts.get("tasks.progress", done, total));
+                    cancel.setDisable(isCancelling);
                     picture.getChildren().setAll(new IconView(Icon.STARTING));
                 }
                 case Task.State.Finished(TaskReport report, var _) -> {
@@ -174,8 +174,8 @@ public final class TasksView extends BorderPane implements AutoCloseable {
     }
 
     /** Shows a failed key and the reason. */
-    private final class TroubleCell extends ListCell<TaskFailure> {
-        TroubleCell() {
+    private final class FailureCell extends ListCell<TaskFailure> {
+        FailureCell() {
             setWrapText(true);
             setPrefWidth(0);
         }
@@ -183,7 +183,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         @Override
         protected void updateItem(TaskFailure failure, boolean isEmpty) {
             super.updateItem(failure, isEmpty);
-            setText(isEmpty || failure == null ? null : failure.key() + "\n" + texts.trouble(failure));
+            setText(isEmpty || failure == null ? null : failure.key() + "\n" + texts.describeFailure(failure));
         }
     }
 }

@@ -12,7 +12,7 @@ import io.e3fx.launcher.client.Key;
 import java.util.List;
 
 /** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
-public final class UndoCommands implements ChangesViewModel.Talk {
+public final class UndoCommands implements ChangesViewModel.Prompts {
 
     private final Page page;
     private final ChangesViewModel changes;
@@ -21,61 +21,61 @@ public final class UndoCommands implements ChangesViewModel.Talk {
     public UndoCommands(Page page, ChangesViewModel changes) {
         this.page = page;
         this.changes = changes;
-        texts = new ChangeTexts(page.context().texts(), page.context().sentences());
+        texts = new ChangeTexts(page.context().texts(), page.context().failureMessages());
     }
 
     /** Undoes or redoes the journal entry with the given number. */
-    public void take(long number, Direction direction) {
-        changes.take(number, direction, this);
+    public void undoOrRedo(long number, Direction direction) {
+        changes.undoOrRedo(number, direction, this);
     }
 
     /** Undoes the latest change, or redoes the most recently undone one. */
-    void takeNext(Direction direction) {
-        changes.takeNext(direction, this);
+    void undoOrRedoNext(Direction direction) {
+        changes.undoOrRedoNext(direction, this);
     }
 
     @Override
-    public void askAboutLostBytes(List<Key> damaged, Runnable goOn) {
-        new LostBytesDialog(page.host().window(), damaged, page.context().texts(), goOn).show();
+    public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
+        new LostBytesDialog(page.host().window(), corrupt, page.context().texts(), proceed).show();
     }
 
     @Override
-    public void askBefore(Direction direction, JournalEntry entry, Runnable goOn) {
+    public void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
         Activity activity = direction == Direction.UNDO ? Activity.UNDO : Activity.REDO;
         if (!page.safeguard().mayWrite()) {
             return;
         }
         if (entry.single().isPresent()) {
-            goOn.run();
+            proceed.run();
         } else {
             page.safeguard()
-                    .sure(
+                    .confirmIfProduction(
                             texts.confirmation(
                                     new TaskLabel(activity, texts.task(entry.label())),
                                     UndoRun.tally(entry, direction)),
-                            goOn);
+                            proceed);
         }
     }
 
     @Override
-    public void tell(Direction direction, JournalEntry entry, TaskReport report) {
-        String what = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
+    public void showResult(Direction direction, JournalEntry entry, TaskReport report) {
+        String subject = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
         if (report.isAllDone()) {
-            String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", what);
+            String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
             page.host().toast(entry.single().isPresent() ? done : page.text("tasks.told", done, texts.report(report)));
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
-            tell(what, report.failures().getFirst());
+            showResult(subject, report.failures().getFirst());
         } else {
-            page.host().warn(page.text("changes.notTaken", what, texts.report(report)));
+            page.host().warn(page.text("changes.notTaken", subject, texts.report(report)));
         }
     }
 
-    private void tell(String what, TaskFailure failure) {
-        String sentence = page.text("changes.notTaken", what, texts.trouble(failure));
+    private void showResult(String subject, TaskFailure failure) {
+        String message = page.text("changes.notTaken", subject, texts.describeFailure(failure));
         if (failure instanceof TaskFailure.Changed changed) {
             page.host()
                     .warn(
-                            sentence,
+                            message,
                             page.text("changes.conflict.show"),
                             () -> new ChangedDialog(
                                             page.host().window(),
@@ -84,17 +84,17 @@ public final class UndoCommands implements ChangesViewModel.Talk {
                                             () -> page.cluster().keys().reveal(changed.key()))
                                     .show());
         } else {
-            page.host().warn(sentence);
+            page.host().warn(message);
         }
     }
 
     @Override
-    public void tellBusy() {
+    public void showBusy() {
         page.host().warn(page.text("tasks.busy"));
     }
 
     @Override
-    public void tellNothing(Direction direction) {
+    public void showNothingToDo(Direction direction) {
         page.host().toast(page.text(direction == Direction.UNDO ? "changes.nothingToUndo" : "changes.nothingToRedo"));
     }
 }

@@ -10,7 +10,7 @@ import javafx.beans.value.ObservableValue;
 public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
 
     @Override
-    public Optional<String> way(Key key, long modRevision) {
+    public Optional<String> changeSource(Key key, long modRevision) {
         return changes.ownActivity(key, modRevision).map(activity -> texts.get("activity." + activity + ".way"));
     }
 

@@ -16,29 +16,29 @@ final class Anchors {
 
     /** Returns the longest common subsequence of the lines that are unique on both sides, as ascending index pairs. */
     static List<int[]> between(List<String> before, List<String> after) {
-        Map<String, Integer> there = places(before);
-        Map<String, Integer> here = places(after);
+        Map<String, Integer> oldIndexes = indexes(before);
+        Map<String, Integer> newIndexes = indexes(after);
         List<int[]> pairs = new ArrayList<>();
-        for (int place = 0; place < before.size(); place++) {
-            String line = before.get(place);
-            int other = here.getOrDefault(line, NONE);
-            if (other >= 0 && there.getOrDefault(line, NONE) == place) {
-                pairs.add(new int[] {place, other});
+        for (int index = 0; index < before.size(); index++) {
+            String line = before.get(index);
+            int other = newIndexes.getOrDefault(line, NONE);
+            if (other >= 0 && oldIndexes.getOrDefault(line, NONE) == index) {
+                pairs.add(new int[] {index, other});
             }
         }
-        return growing(pairs);
+        return longestIncreasing(pairs);
     }
 
-    private static Map<String, Integer> places(List<String> lines) {
-        Map<String, Integer> places = new HashMap<>();
-        for (int place = 0; place < lines.size(); place++) {
-            places.merge(lines.get(place), place, (_, _) -> SEVERAL);
+    private static Map<String, Integer> indexes(List<String> lines) {
+        Map<String, Integer> indexes = new HashMap<>();
+        for (int index = 0; index < lines.size(); index++) {
+            indexes.merge(lines.get(index), index, (_, _) -> SEVERAL);
         }
-        return places;
+        return indexes;
     }
 
     /** Returns the longest subsequence in which the second indexes also ascend. */
-    private static List<int[]> growing(List<int[]> pairs) {
+    private static List<int[]> longestIncreasing(List<int[]> pairs) {
         int[] ends = new int[pairs.size()];
         int[] previous = new int[pairs.size()];
         int length = 0;
@@ -59,8 +59,8 @@ final class Anchors {
         }
         int[][] longest = new int[length][];
         int number = length > 0 ? ends[length - 1] : NONE;
-        for (int place = length - 1; place >= 0; place--) {
-            longest[place] = pairs.get(number);
+        for (int index = length - 1; index >= 0; index--) {
+            longest[index] = pairs.get(number);
             number = previous[number];
         }
         return Arrays.asList(longest);

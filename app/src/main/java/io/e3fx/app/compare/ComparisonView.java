@@ -74,16 +74,16 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(lines.stateProperty().subscribe(this::follow));
-        subscriptions.add(list.getSelectionModel().selectedIndexProperty().subscribe(now -> take(now.intValue())));
+        subscriptions.add(list.getSelectionModel().selectedIndexProperty().subscribe(now -> searchFrom(now.intValue())));
     }
 
     /**
      * Shows the diff of two values, decoded for reading. Secrets are masked again when the values change.
      *
-     * @param what the title, which names the two values
+     * @param heading the title, which names the two values
      */
-    public void show(String what, Bytes oldValue, Bytes newValue) {
-        title.setText(what);
+    public void show(String heading, Bytes oldValue, Bytes newValue) {
+        title.setText(heading);
         if (!oldValue.equals(before) || !newValue.equals(after)) {
             before = oldValue;
             after = newValue;
@@ -99,8 +99,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     }
 
     /** Places the find bar above the diff. */
-    public void setFinding(Node finding) {
-        setTop(new VBox(bar, finding));
+    public void setFindBar(Node findBar) {
+        setTop(new VBox(bar, findBar));
     }
 
     public void focus() {
@@ -120,7 +120,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
                 list.getItems().clear();
                 lines.show("");
                 count.setText("");
-                empty.say(Icon.STARTING, texts.get("compare.working"), "");
+                empty.display(Icon.STARTING, texts.get("compare.working"), "");
                 showList(false);
             }
             case ComparisonViewModel.State.Ready(Difference difference) -> {
@@ -128,7 +128,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
                 list.show(difference);
                 lines.show(list.text());
                 count.setText(texts.get("compare.count", difference.addedCount(), difference.removedCount()));
-                empty.say(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
+                empty.display(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
                 showList(!difference.isNone());
                 if (!changes.isEmpty()) {
                     list.reveal(changes.getFirst());
@@ -174,7 +174,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     }
 
     /** Makes the search continue from the selected row. */
-    private void take(int row) {
+    private void searchFrom(int row) {
         if (isFollowing || row < 0) {
             return;
         }

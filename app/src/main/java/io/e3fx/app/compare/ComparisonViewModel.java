@@ -18,13 +18,13 @@ public final class ComparisonViewModel {
         record Ready(Difference difference) implements State {}
     }
 
-    private sealed interface Question {
+    private sealed interface Request {
         DiffTexts texts();
     }
 
-    private record OfTexts(DiffTexts texts) implements Question {}
+    private record TextRequest(DiffTexts texts) implements Request {}
 
-    private record OfValues(Bytes before, Bytes after, Disclosure disclosure) implements Question {
+    private record ValueRequest(Bytes before, Bytes after, Disclosure disclosure) implements Request {
         @Override
         public DiffTexts texts() {
             return DiffTexts.of(before, after, disclosure);
@@ -33,8 +33,8 @@ public final class ComparisonViewModel {
 
     private final Background background;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
-    private Optional<Question> asked = Optional.empty();
-    private Subscription underWay = Subscription.EMPTY;
+    private Optional<Request> requested = Optional.empty();
+    private Subscription inFlight = Subscription.EMPTY;
 
     public ComparisonViewModel(Background background) {
         this.background = background;
@@ -46,24 +46,24 @@ public final class ComparisonViewModel {
 
     /** Compares two texts, cancelling any earlier comparison. */
     public void compare(String before, String after) {
-        compare(new OfTexts(new DiffTexts(before, after)));
+        compare(new TextRequest(new DiffTexts(before, after)));
     }
 
     /** Decodes and compares two values, cancelling any earlier comparison. */
     void compare(Bytes before, Bytes after, Disclosure disclosure) {
-        compare(new OfValues(before, after, disclosure));
+        compare(new ValueRequest(before, after, disclosure));
     }
 
-    private void compare(Question question) {
-        if (asked.filter(question::equals).isPresent()) {
+    private void compare(Request request) {
+        if (requested.filter(request::equals).isPresent()) {
             return;
         }
-        asked = Optional.of(question);
-        underWay.unsubscribe();
+        requested = Optional.of(request);
+        inFlight.unsubscribe();
         state.set(new State.Working());
-        underWay = background.runInterruptibly(
+        inFlight = background.runInterruptibly(
                 () -> {
-                    DiffTexts texts = question.texts();
+                    DiffTexts texts = request.texts();
                     return Difference.between(texts.before(), texts.after());
                 },
                 found -> state.set(new State.Ready(found)));
@@ -71,8 +71,8 @@ public final class ComparisonViewModel {
 
     /** Cancels the running comparison and releases the values. */
     public void clear() {
-        underWay.unsubscribe();
-        asked = Optional.empty();
+        inFlight.unsubscribe();
+        requested = Optional.empty();
         state.set(new State.Working());
     }
 }

@@ -35,7 +35,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         record Rest(int lineCount) implements Row {}
 
         /** Indicates that the preceding line has no line terminator on this side only. */
-        record NoEnd(Sign sign) implements Row {}
+        record NoNewline(Sign sign) implements Row {}
     }
 
     enum Sign {
@@ -67,7 +67,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
             if (isChanged && !wasChanged) {
                 places.add(place);
             }
-            wasChanged = isChanged || (wasChanged && rows.get(place) instanceof Row.NoEnd);
+            wasChanged = isChanged || (wasChanged && rows.get(place) instanceof Row.NoNewline);
         }
         return places;
     }
@@ -79,9 +79,9 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
 
     public static Difference between(String before, String after) {
         // Most values have no trailing line break. If both lack one, that is not a difference.
-        boolean isAlike = !before.endsWith("\n") && !after.endsWith("\n");
-        List<String> old = ValueLines.of(isAlike ? ended(before) : before);
-        List<String> now = ValueLines.of(isAlike ? ended(after) : after);
+        boolean isSimilar = !before.endsWith("\n") && !after.endsWith("\n");
+        List<String> old = ValueLines.of(isSimilar ? terminated(before) : before);
+        List<String> now = ValueLines.of(isSimilar ? terminated(after) : after);
         List<Row> rows = new ArrayList<>();
         int done = 0;
         int shift = 0;
@@ -119,7 +119,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         return new Difference(rows, added, removed);
     }
 
-    private static String ended(String value) {
+    private static String terminated(String value) {
         return value.isEmpty() ? value : value + "\n";
     }
 
@@ -127,7 +127,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
             List<Row> rows, Sign sign, OptionalInt oldLine, OptionalInt newLine, String line, List<Marks.Span> marks) {
         rows.add(new Row.Line(sign, oldLine, newLine, ValueLines.text(line), marks));
         if (sign != Sign.SAME && !line.endsWith("\n")) {
-            rows.add(new Row.NoEnd(sign));
+            rows.add(new Row.NoNewline(sign));
         }
     }
 

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class DifferenceList extends ListView<Difference.Row> {
 
     /** Further rows are counted but not shown: nobody reads that far. */
-    static final int MOST_ROWS = 5_000;
+    static final int MAX_ROWS = 5_000;
 
     /** Longer lines are truncated because their layout is slow. */
-    static final int MOST_CHARACTERS = 2_000;
+    static final int MAX_CHARACTERS = 2_000;
 
     private static final PseudoClass ADDED = PseudoClass.getPseudoClass("added");
     private static final PseudoClass REMOVED = PseudoClass.getPseudoClass("removed");
@@ -55,13 +55,13 @@ final class DifferenceList extends ListView<Difference.Row> {
     }
 
     void show(Difference difference) {
-        getItems().setAll(difference.first(MOST_ROWS).rows());
+        getItems().setAll(difference.first(MAX_ROWS).rows());
     }
 
     /** Returns the displayed text, one line per row. */
     String text() {
         return getItems().stream()
-                .map(row -> row instanceof Row.Line line ? RowCell.cut(line.text()) : "")
+                .map(row -> row instanceof Row.Line line ? RowCell.truncate(line.text()) : "")
                 .collect(Collectors.joining("\n"));
     }
 
@@ -102,7 +102,7 @@ final class DifferenceList extends ListView<Difference.Row> {
             }
             mark(signOf(row));
             setGraphic(line);
-            setAccessibleText(spoken(row));
+            setAccessibleText(accessibleDescription(row));
             show(row);
         }
 
@@ -120,8 +120,8 @@ final class DifferenceList extends ListView<Difference.Row> {
                     newLine = shown.newLine();
                     text.getChildren().setAll(parts(shown));
                 }
-                case Row.Gap _, Row.Rest _, Row.NoEnd _ ->
-                    text.getChildren().setAll(part(spoken(row), "difference-remark"));
+                case Row.Gap _, Row.Rest _, Row.NoNewline _ ->
+                    text.getChildren().setAll(part(accessibleDescription(row), "difference-remark"));
             }
             before.setText(oldLine.isPresent() ? Integer.toString(oldLine.getAsInt()) : "");
             after.setText(newLine.isPresent() ? Integer.toString(newLine.getAsInt()) : "");
@@ -133,23 +133,23 @@ final class DifferenceList extends ListView<Difference.Row> {
                     });
         }
 
-        private String spoken(Row row) {
+        private String accessibleDescription(Row row) {
             return switch (row) {
                 case Row.Line shown ->
                     texts.get(
                             "compare.line." + shown.sign(),
                             shown.oldLine().orElse(0),
                             shown.newLine().orElse(0),
-                            cut(shown.text()));
+                            truncate(shown.text()));
                 case Row.Gap gap -> texts.get("compare.gap", gap.lineCount());
                 case Row.Rest rest -> texts.get("compare.more", Texts.number(rest.lineCount()));
-                case Row.NoEnd _ -> texts.get("compare.noEnd");
+                case Row.NoNewline _ -> texts.get("compare.noEnd");
             };
         }
 
         private List<Label> parts(Row.Line shown) {
             String whole = shown.text();
-            String visible = cut(whole);
+            String visible = truncate(whole);
             List<Label> parts = new ArrayList<>();
             int done = 0;
             for (Marks.Span mark : shown.marks()) {
@@ -173,8 +173,8 @@ final class DifferenceList extends ListView<Difference.Row> {
             }
         }
 
-        private static String cut(String text) {
-            return text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) : text;
+        private static String truncate(String text) {
+            return text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
         }
 
         private static Label part(String text, String styleClass) {
@@ -195,7 +195,7 @@ final class DifferenceList extends ListView<Difference.Row> {
         private static Difference.Sign signOf(Row row) {
             return switch (row) {
                 case Row.Line shown -> shown.sign();
-                case Row.NoEnd noEnd -> noEnd.sign();
+                case Row.NoNewline noEnd -> noEnd.sign();
                 case Row.Gap _, Row.Rest _ -> Difference.Sign.SAME;
             };
         }

@@ -16,10 +16,10 @@ import java.util.List;
 record Marks(List<Span> before, List<Span> after) {
 
     /** Longer lines get no word diff, which would be slow to compute and to display. */
-    static final int MOST_CHARACTERS = 2_000;
+    static final int MAX_CHARACTERS = 2_000;
 
     /** Further line pairs of a hunk get no word diff: it is of no use in a change that large. */
-    static final int MOST_PAIRS = 1_000;
+    static final int MAX_PAIRS = 1_000;
 
     private static final Marks NONE = new Marks(List.of(), List.of());
 
@@ -33,7 +33,7 @@ record Marks(List<Span> before, List<Span> after) {
 
     /** Compares the lines pairwise, up to the end of the shorter list. */
     static List<Marks> of(List<String> before, List<String> after) {
-        int pairs = Math.min(Math.min(before.size(), after.size()), MOST_PAIRS);
+        int pairs = Math.min(Math.min(before.size(), after.size()), MAX_PAIRS);
         List<Marks> marks = new ArrayList<>(pairs);
         for (int pair = 0; pair < pairs; pair++) {
             marks.add(between(ValueLines.text(before.get(pair)), ValueLines.text(after.get(pair))));
@@ -43,21 +43,21 @@ record Marks(List<Span> before, List<Span> after) {
 
     /** Lines that have less than a third in common count as unrelated and get no marks. */
     static Marks between(String before, String after) {
-        if (before.length() > MOST_CHARACTERS || after.length() > MOST_CHARACTERS) {
+        if (before.length() > MAX_CHARACTERS || after.length() > MAX_CHARACTERS) {
             return NONE;
         }
         List<String> old = words(before);
         List<String> now = words(after);
-        List<Span> gone = new ArrayList<>();
-        List<Span> come = new ArrayList<>();
+        List<Span> removed = new ArrayList<>();
+        List<Span> added = new ArrayList<>();
         for (AbstractDelta<String> delta :
                 DiffUtils.diff(old, now, new MyersDiffWithLinearSpace<>()).getDeltas()) {
-            add(gone, span(old, delta.getSource()));
-            add(come, span(now, delta.getTarget()));
+            add(removed, span(old, delta.getSource()));
+            add(added, span(now, delta.getTarget()));
         }
         int same = before.length()
-                - gone.stream().mapToInt(span -> span.to() - span.from()).sum();
-        return same * 3 < Math.max(before.length(), after.length()) ? NONE : new Marks(gone, come);
+                - removed.stream().mapToInt(span -> span.to() - span.from()).sum();
+        return same * 3 < Math.max(before.length(), after.length()) ? NONE : new Marks(removed, added);
     }
 
     /** Splits the line into runs of letters and digits. Any other character is a token of its own. */

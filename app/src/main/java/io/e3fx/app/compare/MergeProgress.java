@@ -1,6 +1,6 @@
 package io.e3fx.app.compare;
 
-import io.e3fx.app.compare.MergeText.Answer;
+import io.e3fx.app.compare.MergeText.Resolution;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,23 +12,23 @@ import java.util.stream.Collectors;
  * @param text the whole value as merged so far
  * @param places one for each conflict, in order
  */
-public record MergeProgress(String text, List<Place> places) {
+public record MergeProgress(String text, List<ConflictRange> places) {
 
     /**
      * The range of a conflict and its resolution.
      *
-     * @param answer absent while the conflict is unresolved
+     * @param resolution absent while the conflict is unresolved
      */
-    public record Place(int from, int to, Optional<Answer> answer) {}
+    public record ConflictRange(int from, int to, Optional<Resolution> resolution) {}
 
     public MergeProgress {
         places = List.copyOf(places);
-        int behind = 0;
-        for (Place place : places) {
-            if (place.from() < behind || place.to() < place.from() || place.to() > text.length()) {
+        int previousEnd = 0;
+        for (ConflictRange place : places) {
+            if (place.from() < previousEnd || place.to() < place.from() || place.to() > text.length()) {
                 throw new IllegalArgumentException("not in the text: " + place);
             }
-            behind = place.to();
+            previousEnd = place.to();
         }
     }
 
@@ -36,7 +36,7 @@ public record MergeProgress(String text, List<Place> places) {
         return new MergeProgress(
                 merge.text(),
                 merge.places().stream()
-                        .map(place -> new Place(place.from(), place.to(), place.answer()))
+                        .map(place -> new ConflictRange(place.from(), place.to(), place.resolution()))
                         .toList());
     }
 
@@ -46,7 +46,7 @@ public record MergeProgress(String text, List<Place> places) {
      * @throws IllegalArgumentException if it is malformed
      */
     public static MergeProgress parse(String text, String conflicts) {
-        List<Place> places = conflicts.isEmpty()
+        List<ConflictRange> places = conflicts.isEmpty()
                 ? List.of()
                 : Arrays.stream(conflicts.split(" ", -1))
                         .map(MergeProgress::place)
@@ -54,15 +54,15 @@ public record MergeProgress(String text, List<Place> places) {
         return new MergeProgress(text, places);
     }
 
-    private static Place place(String written) {
+    private static ConflictRange place(String written) {
         String[] parts = written.split("-", -1);
         if (parts.length < 2 || parts.length > 3) {
             throw new IllegalArgumentException("not a conflict: " + written);
         }
-        return new Place(
+        return new ConflictRange(
                 Integer.parseInt(parts[0]),
                 Integer.parseInt(parts[1]),
-                parts.length == 2 ? Optional.empty() : Optional.of(Answer.valueOf(parts[2])));
+                parts.length == 2 ? Optional.empty() : Optional.of(Resolution.valueOf(parts[2])));
     }
 
     /** Serializes the start, end and resolution of each conflict as one line. */
@@ -71,7 +71,7 @@ public record MergeProgress(String text, List<Place> places) {
                 .map(place -> place.from()
                         + "-"
                         + place.to()
-                        + place.answer().map(answer -> "-" + answer).orElse(""))
+                        + place.resolution().map(resolution -> "-" + resolution).orElse(""))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -12,27 +12,27 @@ import java.util.OptionalInt;
  * @param text the whole value
  * @param places one for each conflict, in order
  */
-public record MergeText(String text, List<Place> places) {
+public record MergeText(String text, List<ConflictRange> places) {
 
     /**
      * The character range of a conflict in the text.
      *
-     * @param answer absent while the conflict is unresolved
+     * @param resolution absent while the conflict is unresolved
      */
-    public record Place(Merge.Part.Conflict conflict, int from, int to, Optional<Answer> answer) {
-        private Place moved(int by) {
-            return new Place(conflict, from + by, to + by, answer);
+    public record ConflictRange(Merge.Part.Conflict conflict, int from, int to, Optional<Resolution> resolution) {
+        private ConflictRange moved(int by) {
+            return new ConflictRange(conflict, from + by, to + by, resolution);
         }
 
         /** An edit that spans several conflicts is assigned to the first of them. */
-        private Place notBefore(int behind) {
-            int start = Math.max(from, behind);
-            return new Place(conflict, start, Math.max(to, start), answer);
+        private ConflictRange notBefore(int previousEnd) {
+            int start = Math.max(from, previousEnd);
+            return new ConflictRange(conflict, start, Math.max(to, start), resolution);
         }
     }
 
     /** How a conflict was resolved. */
-    public enum Answer {
+    public enum Resolution {
         MINE,
         THEIRS,
         /** Mine, then theirs. */
@@ -48,7 +48,7 @@ public record MergeText(String text, List<Place> places) {
     /** Returns the initial text, in which every conflict is unresolved and contains the base's lines. */
     public static MergeText of(Merge merge) {
         StringBuilder text = new StringBuilder();
-        List<Place> places = new ArrayList<>();
+        List<ConflictRange> places = new ArrayList<>();
         for (Merge.Part part : merge.parts()) {
             switch (part) {
                 case Merge.Part.Settled settled -> {
@@ -59,7 +59,7 @@ public record MergeText(String text, List<Place> places) {
                     endLine(text, conflict.base());
                     int from = text.length();
                     text.append(conflict.base());
-                    places.add(new Place(conflict, from, text.length(), Optional.empty()));
+                    places.add(new ConflictRange(conflict, from, text.length(), Optional.empty()));
                 }
             }
         }
@@ -75,14 +75,14 @@ public record MergeText(String text, List<Place> places) {
 
     /** The number of unresolved conflicts. */
     public int openCount() {
-        return (int) places.stream().filter(place -> place.answer().isEmpty()).count();
+        return (int) places.stream().filter(place -> place.resolution().isEmpty()).count();
     }
 
     /** Returns the next unresolved conflict after the given one, wrapping around. */
     public OptionalInt nextOpen(int after) {
         for (int step = 1; step <= places.size(); step++) {
             int place = Math.floorMod(after + step, places.size());
-            if (places.get(place).answer().isEmpty()) {
+            if (places.get(place).resolution().isEmpty()) {
                 return OptionalInt.of(place);
             }
         }
@@ -90,9 +90,9 @@ public record MergeText(String text, List<Place> places) {
     }
 
     /** Resolves a conflict. {@code BY_HAND} accepts its current lines. */
-    public MergeText choose(int number, Answer answer) {
-        Place place = places.get(number);
-        String lines = switch (answer) {
+    public MergeText choose(int number, Resolution resolution) {
+        ConflictRange place = places.get(number);
+        String lines = switch (resolution) {
             case MINE -> place.conflict().mine();
             case THEIRS -> place.conflict().theirs();
             case BOTH -> both(place.conflict());
@@ -101,9 +101,9 @@ public record MergeText(String text, List<Place> places) {
         String before = text.substring(0, place.from());
         String after = text.substring(place.to());
         String fitted = fitted(before, lines, after);
-        List<Place> next = new ArrayList<>(places);
+        List<ConflictRange> next = new ArrayList<>(places);
         next.set(
-                number, new Place(place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(answer)));
+                number, new ConflictRange(place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(resolution)));
         int shift = fitted.length() - (place.to() - place.from());
         for (int later = number + 1; later < next.size(); later++) {
             next.set(later, next.get(later).moved(shift));
@@ -112,11 +112,11 @@ public record MergeText(String text, List<Place> places) {
     }
 
     /** Resolves all remaining conflicts the same way. */
-    public MergeText chooseOpen(Answer answer) {
+    public MergeText chooseOpen(Resolution resolution) {
         MergeText next = this;
         for (int number = 0; number < places.size(); number++) {
-            if (places.get(number).answer().isEmpty()) {
-                next = next.choose(number, answer);
+            if (places.get(number).resolution().isEmpty()) {
+                next = next.choose(number, resolution);
             }
         }
         return next;
@@ -144,16 +144,16 @@ public record MergeText(String text, List<Place> places) {
     /**
      * Restores saved progress. Progress from a different merge is treated as typed text, so that none of it is lost.
      */
-    MergeText resumed(MergeProgress left) {
-        if (left.places().size() != places.size()) {
-            return typed(left.text());
+    MergeText resumed(MergeProgress saved) {
+        if (saved.places().size() != places.size()) {
+            return typed(saved.text());
         }
-        List<Place> next = new ArrayList<>();
+        List<ConflictRange> next = new ArrayList<>();
         for (int number = 0; number < places.size(); number++) {
-            MergeProgress.Place place = left.places().get(number);
-            next.add(new Place(places.get(number).conflict(), place.from(), place.to(), place.answer()));
+            MergeProgress.ConflictRange place = saved.places().get(number);
+            next.add(new ConflictRange(places.get(number).conflict(), place.from(), place.to(), place.resolution()));
         }
-        return new MergeText(left.text(), next);
+        return new MergeText(saved.text(), next);
     }
 
     /** Applies a manual edit. Conflicts that the edit touches count as resolved by hand; later ones are shifted. */
@@ -161,41 +161,41 @@ public record MergeText(String text, List<Place> places) {
         if (now.equals(text)) {
             return this;
         }
-        int most = Math.min(text.length(), now.length());
+        int maxLength = Math.min(text.length(), now.length());
         int same = 0;
-        while (same < most && text.charAt(same) == now.charAt(same)) {
+        while (same < maxLength && text.charAt(same) == now.charAt(same)) {
             same++;
         }
         int sameEnd = 0;
-        while (sameEnd < most - same
+        while (sameEnd < maxLength - same
                 && text.charAt(text.length() - 1 - sameEnd) == now.charAt(now.length() - 1 - sameEnd)) {
             sameEnd++;
         }
         int end = text.length() - sameEnd;
         int shift = now.length() - text.length();
-        List<Place> next = new ArrayList<>();
-        int behind = 0;
-        for (Place place : places) {
-            Place moved = afterTyping(place, same, end, shift).notBefore(behind);
+        List<ConflictRange> next = new ArrayList<>();
+        int previousEnd = 0;
+        for (ConflictRange place : places) {
+            ConflictRange moved = afterTyping(place, same, end, shift).notBefore(previousEnd);
             next.add(moved);
-            behind = moved.to();
+            previousEnd = moved.to();
         }
         return new MergeText(now, next);
     }
 
-    private static Place afterTyping(Place place, int from, int end, int shift) {
+    private static ConflictRange afterTyping(ConflictRange place, int from, int end, int shift) {
         boolean isBefore = end < place.from() || (end == place.from() && from < end);
-        boolean isBehind = from > place.to() || (from == place.to() && place.to() > place.from());
+        boolean isAfter = from > place.to() || (from == place.to() && place.to() > place.from());
         if (isBefore) {
             return place.moved(shift);
         }
-        if (isBehind) {
+        if (isAfter) {
             return place;
         }
-        return new Place(
+        return new ConflictRange(
                 place.conflict(),
                 Math.min(place.from(), from),
                 Math.max(place.to(), end) + shift,
-                Optional.of(Answer.BY_HAND));
+                Optional.of(Resolution.BY_HAND));
     }
 }

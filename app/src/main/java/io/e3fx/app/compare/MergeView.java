@@ -1,7 +1,7 @@
 package io.e3fx.app.compare;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.compare.MergeText.Answer;
+import io.e3fx.app.compare.MergeText.Resolution;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
@@ -40,7 +40,7 @@ import javafx.scene.layout.VBox;
 public final class MergeView extends BorderPane implements AutoCloseable {
 
     /** Enough for one changed line on each side, plus the buttons. */
-    private static final double LEAST_HEIGHT = 140;
+    private static final double MIN_HEIGHT = 140;
 
     private final Texts texts;
     private final Consumer<String> use;
@@ -54,7 +54,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final DifferenceList theirs;
     private final ComparisonViewModel myChange;
     private final ComparisonViewModel theirChange;
-    private final Map<Answer, ToggleButton> answers = new EnumMap<>(Answer.class);
+    private final Map<Resolution, ToggleButton> resolutionButtons = new EnumMap<>(Resolution.class);
     private final VBox conflict;
     private final TextBuffer result = new TextBuffer();
     private final TextView resultView;
@@ -64,7 +64,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<MergeViewModel> model = Optional.empty();
     private Subscriptions shown = new Subscriptions();
-    private Optional<MergeText.Place> place = Optional.empty();
+    private Optional<MergeText.ConflictRange> place = Optional.empty();
     private Spans conflicts = Spans.none();
     private int currentConflict = -1;
     private boolean isFinding;
@@ -89,8 +89,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         subscriptions.add(theirChange.stateProperty().subscribe(theirs::show));
         previous = step(Icon.CHEVRON_UP, "merge.previous", -1);
         next = step(Icon.CHEVRON_DOWN, "merge.next", 1);
-        allMine = all("merge.allMine", Answer.MINE);
-        allTheirs = all("merge.allTheirs", Answer.THEIRS);
+        allMine = all("merge.allMine", Resolution.MINE);
+        allTheirs = all("merge.allTheirs", Resolution.THEIRS);
         Button cancelMerge = small("merge.cancel", cancel);
         cancelMerge.setId("cancel-merge");
         useMerged = small("merge.use", this::useResult);
@@ -101,7 +101,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         bar.setAlignment(Pos.CENTER_LEFT);
         bar.getStyleClass().add("comparison-bar");
         conflict = new VBox(sides(), choices());
-        conflict.setMinHeight(LEAST_HEIGHT);
+        conflict.setMinHeight(MIN_HEIGHT);
         VBox.setVgrow(conflict.getChildren().getFirst(), Priority.ALWAYS);
         resultView = new TextView(result, List.of(), TextNames.of(texts.get("merge.result"), texts::get));
         resultView.setId("merge-result");
@@ -110,7 +110,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         resultSide = new VBox(Nodes.label(texts.get("merge.result"), "side-title"), resultView);
         resultSide.setMinHeight(0);
         parts.setOrientation(Orientation.VERTICAL);
-        working.say(Icon.STARTING, texts.get("compare.working"), "");
+        working.display(Icon.STARTING, texts.get("compare.working"), "");
         setTop(bar);
         subscriptions.add(result.stateProperty().subscribe(now -> typed(now.text())));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
@@ -138,7 +138,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     /** Places the find bar above the result. */
-    public void setFinding(Node bar) {
+    public void setFindBar(Node bar) {
         resultSide.getChildren().add(1, bar);
     }
 
@@ -158,7 +158,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
 
     /** Focuses the first resolution button. */
     public void focus() {
-        answers.getOrDefault(Answer.MINE, new ToggleButton()).requestFocus();
+        resolutionButtons.getOrDefault(Resolution.MINE, new ToggleButton()).requestFocus();
     }
 
     @Override
@@ -187,12 +187,12 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         FlowPane choices = new FlowPane();
         choices.setAlignment(Pos.CENTER_LEFT);
         choices.getStyleClass().add("merge-choices");
-        for (Answer answer : Answer.values()) {
-            ToggleButton button = new ToggleButton(texts.get("merge.answer." + answer));
-            button.setId("answer-" + answer);
+        for (Resolution resolution : Resolution.values()) {
+            ToggleButton button = new ToggleButton(texts.get("merge.answer." + resolution));
+            button.setId("answer-" + resolution);
             button.getStyleClass().add(Styles.SMALL);
-            button.setOnAction(_ -> model.ifPresent(merge -> merge.choose(answer)));
-            answers.put(answer, button);
+            button.setOnAction(_ -> model.ifPresent(merge -> merge.choose(resolution)));
+            resolutionButtons.put(resolution, button);
             choices.getChildren().add(button);
         }
         choices.getChildren().addAll(new Separator(Orientation.VERTICAL), allMine, allTheirs);
@@ -206,8 +206,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         return button;
     }
 
-    private Button all(String name, Answer answer) {
-        return small(name, () -> model.ifPresent(merge -> merge.chooseOpen(answer)));
+    private Button all(String name, Resolution resolution) {
+        return small(name, () -> model.ifPresent(merge -> merge.chooseOpen(resolution)));
     }
 
     private Button small(String name, Runnable action) {
@@ -247,7 +247,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
             parts.setDividerPositions(0.5);
         }
         setCenter(parts);
-        setUsable(hasConflicts, ready.isSettled());
+        setUsable(hasConflicts, ready.isResolved());
         showResult(text.text());
         mark(text.places(), ready.current());
         if (hasConflicts) {
@@ -256,11 +256,11 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     /** Highlights the conflicts in the result. */
-    private void mark(List<MergeText.Place> places, int current) {
+    private void mark(List<MergeText.ConflictRange> places, int current) {
         Spans.Builder marks = new Spans.Builder(places.size());
         int currentMark = -1;
         for (int number = 0; number < places.size(); number++) {
-            MergeText.Place each = places.get(number);
+            MergeText.ConflictRange each = places.get(number);
             if (number == current && each.from() < each.to()) {
                 currentMark = marks.count();
             }
@@ -282,8 +282,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         allTheirs.setDisable(isSettled);
     }
 
-    private void show(MergeText.Place now) {
-        boolean isOther = place.map(MergeText.Place::conflict)
+    private void show(MergeText.ConflictRange now) {
+        boolean isOther = place.map(MergeText.ConflictRange::conflict)
                 .filter(now.conflict()::equals)
                 .isEmpty();
         place = Optional.of(now);
@@ -293,8 +293,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
             myChange.compare(both.base(), both.mine());
             theirChange.compare(both.base(), both.theirs());
         }
-        answers.forEach((answer, button) ->
-                button.setSelected(now.answer().filter(answer::equals).isPresent()));
+        resolutionButtons.forEach((resolution, button) ->
+                button.setSelected(now.resolution().filter(resolution::equals).isPresent()));
     }
 
     private void showResult(String text) {
@@ -318,7 +318,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         model.map(merge -> merge.stateProperty().get())
                 .filter(MergeViewModel.State.Ready.class::isInstance)
                 .map(MergeViewModel.State.Ready.class::cast)
-                .filter(MergeViewModel.State.Ready::isSettled)
+                .filter(MergeViewModel.State.Ready::isResolved)
                 .ifPresent(ready -> use.accept(ready.text().text()));
     }
 

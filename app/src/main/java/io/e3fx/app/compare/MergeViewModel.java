@@ -1,6 +1,6 @@
 package io.e3fx.app.compare;
 
-import io.e3fx.app.compare.MergeText.Answer;
+import io.e3fx.app.compare.MergeText.Resolution;
 import io.e3fx.app.fx.Background;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,15 +23,15 @@ public final class MergeViewModel implements AutoCloseable {
          */
         record Ready(MergeText text, int current) implements State {
             /** Whether all conflicts are resolved. */
-            public boolean isSettled() {
+            public boolean isResolved() {
                 return text.openCount() == 0;
             }
         }
     }
 
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
-    private final Subscription underWay;
-    private Optional<MergeText> begun = Optional.empty();
+    private final Subscription inFlight;
+    private Optional<MergeText> initial = Optional.empty();
 
     /** Starts the merge in the background. */
     public MergeViewModel(String base, String mine, String theirs, Background background) {
@@ -41,17 +41,17 @@ public final class MergeViewModel implements AutoCloseable {
     /**
      * Starts the merge in the background.
      *
-     * @param left saved progress to resume from
+     * @param saved saved progress to resume from
      */
     public MergeViewModel(
-            String base, String mine, String theirs, Optional<MergeProgress> left, Background background) {
-        underWay = background.runInterruptibly(
-                () -> MergeText.of(Merge.of(base, mine, theirs)), merged -> begin(merged, left));
+            String base, String mine, String theirs, Optional<MergeProgress> saved, Background background) {
+        inFlight = background.runInterruptibly(
+                () -> MergeText.of(Merge.of(base, mine, theirs)), merged -> begin(merged, saved));
     }
 
-    private void begin(MergeText fresh, Optional<MergeProgress> left) {
-        begun = Optional.of(fresh);
-        MergeText merged = left.map(fresh::resumed).orElse(fresh);
+    private void begin(MergeText fresh, Optional<MergeProgress> saved) {
+        initial = Optional.of(fresh);
+        MergeText merged = saved.map(fresh::resumed).orElse(fresh);
         int first = merged.places().isEmpty() ? -1 : 0;
         state.set(new State.Ready(merged, merged.nextOpen(-1).orElse(first)));
     }
@@ -59,7 +59,7 @@ public final class MergeViewModel implements AutoCloseable {
     /** The progress to save; absent until the user changes something. */
     public Optional<MergeProgress> progress() {
         return state.get() instanceof State.Ready ready
-                        && !begun.filter(ready.text()::equals).isPresent()
+                        && !initial.filter(ready.text()::equals).isPresent()
                 ? Optional.of(MergeProgress.of(ready.text()))
                 : Optional.empty();
     }
@@ -69,16 +69,16 @@ public final class MergeViewModel implements AutoCloseable {
     }
 
     /** Resolves the current conflict and moves to the next unresolved one. */
-    public void choose(Answer answer) {
+    public void choose(Resolution resolution) {
         if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
-            MergeText next = ready.text().choose(ready.current(), answer);
+            MergeText next = ready.text().choose(ready.current(), resolution);
             state.set(new State.Ready(next, next.nextOpen(ready.current()).orElse(ready.current())));
         }
     }
 
     /** Resolves all remaining conflicts the same way. */
-    public void chooseOpen(Answer answer) {
-        change(text -> text.chooseOpen(answer));
+    public void chooseOpen(Resolution resolution) {
+        change(text -> text.chooseOpen(resolution));
     }
 
     /** Replaces the result with manually edited text. */
@@ -97,7 +97,7 @@ public final class MergeViewModel implements AutoCloseable {
     /** Cancels the background computation. */
     @Override
     public void close() {
-        underWay.unsubscribe();
+        inFlight.unsubscribe();
     }
 
     private void change(UnaryOperator<MergeText> change) {

@@ -13,10 +13,10 @@ final class ValueLines {
      * A range with more lines (both sides together) is first split at lines that are unique on each side. If there are
      * none, the whole range is reported as changed, because an exact diff takes quadratic time.
      */
-    static final int MOST_LINES = 4_000;
+    static final int MAX_LINES = 4_000;
 
     /** The maximum recursion depth when splitting ranges at unique lines. */
-    private static final int MOST_ROUNDS = 20;
+    private static final int MAX_ROUNDS = 20;
 
     private ValueLines() {}
 
@@ -73,7 +73,7 @@ final class ValueLines {
     /** Returns the changed ranges, in order. */
     static List<Hunk> hunks(List<String> before, List<String> after) {
         List<Hunk> hunks = new ArrayList<>();
-        compare(before, after, new Hunk(0, before.size(), 0, after.size()), MOST_ROUNDS, hunks);
+        compare(before, after, new Hunk(0, before.size(), 0, after.size()), MAX_ROUNDS, hunks);
         return hunks;
     }
 
@@ -86,7 +86,7 @@ final class ValueLines {
         }
         if (left.isEmpty() || right.isEmpty()) {
             add(hunks, rest);
-        } else if (left.size() + right.size() <= MOST_LINES) {
+        } else if (left.size() + right.size() <= MAX_LINES) {
             for (AbstractDelta<String> delta : DiffUtils.diff(left, right, new MyersDiffWithLinearSpace<>())
                     .getDeltas()) {
                 add(hunks, hunk(rest, delta));

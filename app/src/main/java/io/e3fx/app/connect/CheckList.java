@@ -31,9 +31,9 @@ final class CheckList extends VBox {
     }
 
     /** Shows the results so far, and highlights the next step while the check is running. */
-    void show(CheckResult result, boolean isUnderWay, boolean usesSsh) {
+    void show(CheckResult result, boolean isRunning, boolean usesSsh) {
         getChildren().clear();
-        Optional<CheckStep> next = result.next().filter(_ -> isUnderWay);
+        Optional<CheckStep> next = result.next().filter(_ -> isRunning);
         for (CheckStep step : CheckStep.values()) {
             if (step == CheckStep.SSH && !usesSsh) {
                 continue;
@@ -54,10 +54,10 @@ final class CheckList extends VBox {
             case CheckResult.Step.Passed passed ->
                 row(step, Icon.CHECK, "step-done", passed.fact(), time(passed.duration()));
             case CheckResult.Step.Warned warned ->
-                row(step, Icon.WARNING, "step-warned", findings.say(warned.finding()), time(warned.duration()));
+                row(step, Icon.WARNING, "step-warned", findings.describe(warned.finding()), time(warned.duration()));
             case CheckResult.Step.Failed failed ->
-                row(step, Icon.ERROR, "step-failed", findings.say(failed.finding()), time(failed.duration()));
-            case CheckResult.Step.LeftOut _ ->
+                row(step, Icon.ERROR, "step-failed", findings.describe(failed.finding()), time(failed.duration()));
+            case CheckResult.Step.Skipped _ ->
                 row(
                         step,
                         Icon.CHECK,

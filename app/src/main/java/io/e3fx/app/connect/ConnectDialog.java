@@ -6,7 +6,7 @@ import io.e3fx.app.fx.Dialogs;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Environment;
@@ -47,7 +47,7 @@ public final class ConnectDialog {
     /** Receives the result of the dialog. */
     public interface Actions {
         /** Opens the cluster after the check has reached it. */
-        void open(ClusterAccess access, Connection connection);
+        void open(ConnectionSettings access, Connection connection);
 
         /** Saves the connection. Its name is never empty. */
         void save(Connection connection);
@@ -59,13 +59,13 @@ public final class ConnectDialog {
             Environment environment,
             SshTunnels tunnels,
             Texts texts,
-            Function<? super EtcdException, String> sentences,
+            Function<? super EtcdException, String> failureMessages,
             Actions actions) {
         this.texts = texts;
         this.actions = actions;
         fields = new ConnectFields(texts);
         model = new ConnectViewModel(background, environment, tunnels);
-        list = new CheckList(texts, new FindingText(texts, sentences));
+        list = new CheckList(texts, new FindingText(texts, failureMessages));
         ButtonType connectType = new ButtonType(texts.get("connect.action"), ButtonBar.ButtonData.OK_DONE);
         ButtonType cancelType = new ButtonType(texts.get("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
         ButtonType saveType = new ButtonType(texts.get("connection.save"), ButtonBar.ButtonData.LEFT);
@@ -97,24 +97,24 @@ public final class ConnectDialog {
         fields.onResize(this::show);
         subscriptions.add(model.resultProperty().subscribe(_ -> show()));
         subscriptions.add(model.phaseProperty().subscribe(_ -> show()));
-        subscriptions.add(model.wrongProperty().subscribe(_ -> show()));
+        subscriptions.add(model.fieldErrorProperty().subscribe(_ -> show()));
         dialog.setOnHidden(_ -> {
             subscriptions.close();
             model.close();
-            fields.forgetPasswords();
+            fields.clearPasswords();
         });
     }
 
     /**
      * Offers saved connections as a starting point.
      *
-     * @param chosen receives the connection that the user selects
+     * @param onSelected receives the connection that the user selects
      */
-    public void offer(List<Connection> connections, Consumer<Connection> chosen) {
+    public void offer(List<Connection> connections, Consumer<Connection> onSelected) {
         for (Connection connection : connections) {
             MenuItem item = new MenuItem(connection.name());
             item.setMnemonicParsing(false);
-            item.setOnAction(_ -> chosen.accept(connection));
+            item.setOnAction(_ -> onSelected.accept(connection));
             saved.getItems().add(item);
         }
         Nodes.show(saved, !connections.isEmpty());
@@ -131,8 +131,8 @@ public final class ConnectDialog {
     }
 
     /** Opens the dialog with the advanced fields (user, TLS and others) expanded. */
-    public void showAll(String addresses) {
-        fields.setWhole(true);
+    public void showExpanded(String addresses) {
+        fields.setExpanded(true);
         show(addresses);
     }
 
@@ -149,8 +149,8 @@ public final class ConnectDialog {
     }
 
     /** Opens the dialog with the advanced fields expanded. */
-    public void showAll(Connection connection) {
-        fields.setWhole(true);
+    public void showExpanded(Connection connection) {
+        fields.setExpanded(true);
         show(connection);
     }
 
@@ -188,19 +188,19 @@ public final class ConnectDialog {
 
     /** Collapses the advanced fields first, because a small screen cannot fit both them and the check's steps. */
     private void check() {
-        fields.setWhole(false);
+        fields.setExpanded(false);
         model.check(fields.connection().form(), this::open);
     }
 
     private void openAnyway() {
-        model.inSpiteOfAll().ifPresent(this::open);
+        model.accessIgnoringFindings().ifPresent(this::open);
     }
 
     private void useAddresses() {
         model.suggestedMapping().ifPresent(fields::setMapping);
     }
 
-    private void open(ClusterAccess access) {
+    private void open(ConnectionSettings access) {
         Connection typed = fields.connection();
         close();
         actions.open(typed.api().map(access::with).orElse(access), typed);
@@ -216,15 +216,15 @@ public final class ConnectDialog {
         boolean isDone = model.phaseProperty().get() == ConnectViewModel.Phase.DONE;
         connect.setDisable(isChecking);
         list.show(model.resultProperty().get(), isChecking, model.usesSsh());
-        Nodes.show(list, (isChecking || isDone) && !fields.isWhole());
+        Nodes.show(list, (isChecking || isDone) && !fields.isExpanded());
         Nodes.show(cancelCheck, isChecking);
-        Nodes.show(anyway, model.inSpiteOfAll().isPresent());
+        Nodes.show(anyway, model.accessIgnoringFindings().isPresent());
         Nodes.show(useAddresses, isDone && model.suggestedMapping().isPresent());
-        model.wrongProperty()
+        model.fieldErrorProperty()
                 .get()
                 .ifPresentOrElse(
                         wrong -> {
-                            fields.setWhole(wrong.field() != ConnectForm.Field.ADDRESS
+                            fields.setExpanded(wrong.field() != ConnectForm.Field.ADDRESS
                                     && wrong.field() != ConnectForm.Field.SSH);
                             problem.setText(texts.get("connect.wrong." + wrong.field(), wrong.details()));
                             Nodes.show(problem, true);

@@ -69,7 +69,7 @@ final class ConnectFields extends VBox {
             api.getItems().add(Optional.of(each));
         }
         api.setConverter(
-                words(value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
+                converter(value -> value.map(ApiVersion::toString).orElseGet(() -> texts.get("connection.api.any"))));
         api.setValue(Optional.empty());
         start.setPromptText(Key.ROOT.toString());
         Key.SEPARATORS.chars().forEach(each -> separator.getItems().add((char) each));
@@ -92,7 +92,7 @@ final class ConnectFields extends VBox {
         getChildren()
                 .addAll(
                         row(field("connect.address", address), field("connect.ssh", ssh)),
-                        remark("connect.hint"),
+                        note("connect.hint"),
                         row(
                                 field("connection.name", name),
                                 field("connection.group", group),
@@ -136,25 +136,25 @@ final class ConnectFields extends VBox {
                         narrow("connect.separator", separator),
                         narrow("connection.api", api)),
                 keychain,
-                remark("connect.user.remark"),
+                note("connect.user.remark"),
                 file("connect.ca", ca),
                 file("connect.certificate", certificate),
                 file("connect.key", key),
                 field("connect.key.password", keyPassword),
                 unchecked,
                 field("connect.mapping", mapping),
-                remark("connect.mapping.remark"));
+                note("connect.mapping.remark"));
         details.getStyleClass().add("connect-details");
         return details;
     }
 
     /** Whether the advanced fields are shown. */
-    boolean isWhole() {
+    boolean isExpanded() {
         return more.isSelected();
     }
 
-    void setWhole(boolean isWhole) {
-        more.setSelected(isWhole);
+    void setExpanded(boolean isExpanded) {
+        more.setSelected(isExpanded);
     }
 
     /** Runs the action when the advanced fields are expanded or collapsed. */
@@ -173,7 +173,7 @@ final class ConnectFields extends VBox {
     }
 
     /** Clears the password fields, so that a closed dialog does not retain passwords. */
-    void forgetPasswords() {
+    void clearPasswords() {
         password.clear();
         keyPassword.clear();
     }
@@ -262,7 +262,7 @@ final class ConnectFields extends VBox {
         return choice;
     }
 
-    private Label remark(String text) {
+    private Label note(String text) {
         return Nodes.paragraph(texts.get(text), "remark");
     }
 
@@ -304,19 +304,19 @@ final class ConnectFields extends VBox {
     private void choose(String title, TextField path) {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(title);
-        File chosen = chooser.showOpenDialog(getScene().getWindow());
-        if (chosen != null) {
-            path.setText(chosen.getPath());
+        File selected = chooser.showOpenDialog(getScene().getWindow());
+        if (selected != null) {
+            path.setText(selected.getPath());
         }
     }
 
     private static <T> void choices(ComboBox<T> box, Function<T, String> word, T[] values) {
         box.getItems().setAll(values);
-        box.setConverter(words(word));
+        box.setConverter(converter(word));
         box.setValue(values[0]);
     }
 
-    private static <T> StringConverter<T> words(Function<T, String> word) {
+    private static <T> StringConverter<T> converter(Function<T, String> word) {
         return new StringConverter<>() {
             @Override
             public String toString(T value) {

@@ -1,7 +1,7 @@
 package io.e3fx.app.connect;
 
 import io.e3fx.app.session.AddressMap;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshTunnels;
@@ -96,12 +96,12 @@ public record ConnectForm(
     }
 
     /** Thrown when a field of the form is invalid. */
-    public static final class WrongException extends Exception {
+    public static final class InvalidFieldException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final Field field;
 
-        WrongException(Field field, String details) {
+        InvalidFieldException(Field field, String details) {
             super(details);
             this.field = field;
         }
@@ -120,12 +120,12 @@ public record ConnectForm(
     }
 
     /** Returns a copy with the given passwords for the user and the private key. */
-    ConnectForm with(String ofUser, String ofKey) {
+    ConnectForm with(String userPassword, String keyPassword) {
         return new ConnectForm(
                 addresses,
                 user,
-                ofUser,
-                new Files(files.ca(), files.certificate(), files.key(), ofKey, files.check()),
+                userPassword,
+                new Files(files.ca(), files.certificate(), files.key(), keyPassword, files.check()),
                 mapping,
                 start,
                 cautions,
@@ -141,20 +141,20 @@ public record ConnectForm(
     /**
      * Parses the form into connection settings. Reads the TLS files, so do not call it on the FX thread.
      *
-     * @throws WrongException if a field is invalid
+     * @throws InvalidFieldException if a field is invalid
      */
-    public ClusterAccess access(SshTunnels tunnels) throws WrongException {
+    public ConnectionSettings access(SshTunnels tunnels) throws InvalidFieldException {
         if (ssh.isEmpty()) {
             return direct();
         }
         if (!SshHost.isValid(ssh)) {
-            throw new WrongException(Field.SSH, ssh);
+            throw new InvalidFieldException(Field.SSH, ssh);
         }
         return direct().through(tunnels.to(new SshHost(ssh)));
     }
 
     /** Parses a form that has no SSH host. */
-    public ClusterAccess access() throws WrongException {
+    public ConnectionSettings access() throws InvalidFieldException {
         if (!ssh.isEmpty()) {
             throw new IllegalStateException("the connection needs a tunnel");
         }
@@ -166,17 +166,17 @@ public record ConnectForm(
         return ssh.isEmpty() ? urls : urls + " (ssh " + ssh + ")";
     }
 
-    private ClusterAccess direct() throws WrongException {
+    private ConnectionSettings direct() throws InvalidFieldException {
         try {
             TlsFiles tls = new TlsFiles(path(files.ca()), path(files.certificate()), path(files.key()), files.check());
             List<Endpoint> endpoints = endpoints(tls);
             Optional<Credentials> credentials = credentials();
             AddressMap map = parseMapping(mapping, tls);
             boolean isPlain = !tls.isConfigured() && endpoints.stream().noneMatch(Endpoint::isSecure);
-            ClusterAccess access = new ClusterAccess(
+            ConnectionSettings access = new ConnectionSettings(
                     endpoints,
                     credentials,
-                    isPlain ? Optional.empty() : Optional.of(ClusterAccess.Tls.read(tls, files.password())),
+                    isPlain ? Optional.empty() : Optional.of(ConnectionSettings.Tls.read(tls, files.password())),
                     map,
                     Key.ROOT,
                     ApiVersion.V2,
@@ -186,7 +186,7 @@ public record ConnectForm(
             ApiVersion api = separator == Key.SLASH ? ApiVersion.V2 : ApiVersion.V3;
             return access.startingAt(access.with(api).path(start));
         } catch (IOException | InvalidPathException e) {
-            throw new WrongException(Field.TLS, String.valueOf(e.getMessage()));
+            throw new InvalidFieldException(Field.TLS, String.valueOf(e.getMessage()));
         }
     }
 
@@ -203,39 +203,39 @@ public record ConnectForm(
         return "ConnectForm[" + addresses + "]";
     }
 
-    private List<Endpoint> endpoints(TlsFiles tls) throws WrongException {
+    private List<Endpoint> endpoints(TlsFiles tls) throws InvalidFieldException {
         try {
             return Endpoint.parseList(addresses, tls.isConfigured());
         } catch (IllegalArgumentException e) {
-            throw new WrongException(Field.ADDRESS, String.valueOf(e.getMessage()));
+            throw new InvalidFieldException(Field.ADDRESS, String.valueOf(e.getMessage()));
         }
     }
 
-    private Optional<Credentials> credentials() throws WrongException {
+    private Optional<Credentials> credentials() throws InvalidFieldException {
         if (user.isBlank()) {
             return Optional.empty();
         }
         try {
             return Optional.of(new Credentials(user.strip(), password));
         } catch (IllegalArgumentException e) {
-            throw new WrongException(Field.USER, String.valueOf(e.getMessage()));
+            throw new InvalidFieldException(Field.USER, String.valueOf(e.getMessage()));
         }
     }
 
-    private static AddressMap parseMapping(String text, TlsFiles tls) throws WrongException {
+    private static AddressMap parseMapping(String text, TlsFiles tls) throws InvalidFieldException {
         Map<Endpoint, Endpoint> reachable = new HashMap<>();
         for (String line :
                 text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList()) {
             int equals = line.indexOf('=');
             if (equals < 0) {
-                throw new WrongException(Field.MAPPING, line);
+                throw new InvalidFieldException(Field.MAPPING, line);
             }
             try {
                 reachable.put(
                         Endpoint.parse(line.substring(0, equals), tls.isConfigured()),
                         Endpoint.parse(line.substring(equals + 1), tls.isConfigured()));
             } catch (IllegalArgumentException e) {
-                throw new WrongException(Field.MAPPING, String.valueOf(e.getMessage()));
+                throw new InvalidFieldException(Field.MAPPING, String.valueOf(e.getMessage()));
             }
         }
         return new AddressMap(reachable);

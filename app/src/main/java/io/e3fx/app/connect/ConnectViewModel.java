@@ -3,7 +3,7 @@ package io.e3fx.app.connect;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.session.CheckResult;
 import io.e3fx.app.session.CheckStep;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.ConnectionCheck;
 import io.e3fx.app.session.ConnectionFinding;
 import io.e3fx.app.ssh.SshTunnel;
@@ -32,19 +32,19 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /** A validation error in one field of the form. */
-    public record Wrong(ConnectForm.Field field, String details) {}
+    public record FieldError(ConnectForm.Field field, String details) {}
 
     private final Background background;
     private final Environment environment;
     private final SshTunnels tunnels;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
-    private final ReadOnlyObjectWrapper<Optional<Wrong>> wrong = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError = new ReadOnlyObjectWrapper<>(Optional.empty());
     private Subscription running = Subscription.EMPTY;
     private int run;
     private boolean usesSsh;
     private SshTunnel.Hold tunnel = () -> {};
-    private Optional<ClusterAccess> checked = Optional.empty();
+    private Optional<ConnectionSettings> checked = Optional.empty();
 
     public ConnectViewModel(Background background, Environment environment, SshTunnels tunnels) {
         this.tunnels = tunnels;
@@ -61,20 +61,20 @@ public final class ConnectViewModel implements AutoCloseable {
         return result.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<Optional<Wrong>> wrongProperty() {
-        return wrong.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<FieldError>> fieldErrorProperty() {
+        return fieldError.getReadOnlyProperty();
     }
 
     /** Starts a check, and calls {@code usable} if it passes without warnings. */
-    public void check(ConnectForm form, Consumer<? super ClusterAccess> usable) {
+    public void check(ConnectForm form, Consumer<? super ConnectionSettings> usable) {
         cancel();
-        int mine = ++run;
+        int runId = ++run;
         usesSsh = !form.ssh().isEmpty();
         checked = Optional.empty();
-        wrong.set(Optional.empty());
+        fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
         phase.set(Phase.CHECKING);
-        running = background.runInterruptibly(() -> checkNow(form, mine), outcome -> finish(outcome, usable));
+        running = background.runInterruptibly(() -> checkNow(form, runId), outcome -> finish(outcome, usable));
     }
 
     /** Whether the last check has an SSH step. */
@@ -93,7 +93,7 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /** Returns the checked connection if the server responded as etcd, even if other steps found problems. */
-    public Optional<ClusterAccess> inSpiteOfAll() {
+    public Optional<ConnectionSettings> accessIgnoringFindings() {
         boolean isEtcd = result.get()
                 .step(CheckStep.VERSION)
                 .filter(step -> step instanceof CheckResult.Step.Passed)
@@ -117,31 +117,31 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /** The result of a check, built on a background thread. */
-    private record Outcome(Optional<ClusterAccess> access, CheckResult result, Optional<Wrong> wrong) {}
+    private record Outcome(Optional<ConnectionSettings> access, CheckResult result, Optional<FieldError> fieldError) {}
 
-    private Outcome checkNow(ConnectForm form, int mine) throws InterruptedException {
+    private Outcome checkNow(ConnectForm form, int runId) throws InterruptedException {
         try {
-            ClusterAccess access = form.access(tunnels).in(environment);
-            Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, mine));
+            ConnectionSettings access = form.access(tunnels).in(environment);
+            Consumer<CheckResult> progress = now -> background.mailbox().post(() -> showProgress(now, runId));
             return new Outcome(
                     Optional.of(access),
                     new ConnectionCheck(access, environment.scheduler(), progress).run(),
                     Optional.empty());
-        } catch (ConnectForm.WrongException e) {
+        } catch (ConnectForm.InvalidFieldException e) {
             return new Outcome(
                     Optional.empty(),
                     CheckResult.NOTHING,
-                    Optional.of(new Wrong(e.field(), String.valueOf(e.getMessage()))));
+                    Optional.of(new FieldError(e.field(), String.valueOf(e.getMessage()))));
         }
     }
 
-    private void showProgress(CheckResult now, int mine) {
-        if (mine == run) {
+    private void showProgress(CheckResult now, int runId) {
+        if (runId == run) {
             result.set(now);
         }
     }
 
-    private void finish(Outcome outcome, Consumer<? super ClusterAccess> usable) {
+    private void finish(Outcome outcome, Consumer<? super ConnectionSettings> usable) {
         checked = outcome.access()
                 .map(access -> outcome.result().api().map(access::with).orElse(access));
         if (outcome.result().step(CheckStep.SSH).orElse(null) instanceof CheckResult.Step.Passed) {
@@ -149,10 +149,10 @@ public final class ConnectViewModel implements AutoCloseable {
             checked.ifPresent(access -> tunnel = access.hold());
         }
         result.set(outcome.result());
-        wrong.set(outcome.wrong());
-        phase.set(outcome.wrong().isPresent() ? Phase.IDLE : Phase.DONE);
+        fieldError.set(outcome.fieldError());
+        phase.set(outcome.fieldError().isPresent() ? Phase.IDLE : Phase.DONE);
         boolean isClean = outcome.result().isUsable()
-                && outcome.result().steps().values().stream().noneMatch(step -> isRemark(outcome.result(), step));
+                && outcome.result().steps().values().stream().noneMatch(step -> isWarning(outcome.result(), step));
         if (isClean) {
             checked.ifPresent(usable);
         }
@@ -161,10 +161,10 @@ public final class ConnectViewModel implements AutoCloseable {
     /**
      * In the v3 API only root may list members. That is not worth a warning, since other users need only their keys.
      */
-    private static boolean isRemark(CheckResult result, CheckResult.Step step) {
-        boolean mayNotAsk = result.api().filter(api -> api == ApiVersion.V3).isPresent()
+    private static boolean isWarning(CheckResult result, CheckResult.Step step) {
+        boolean isMemberListDenied = result.api().filter(api -> api == ApiVersion.V3).isPresent()
                 && step instanceof CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);
-        return step instanceof CheckResult.Step.Warned && !mayNotAsk;
+        return step instanceof CheckResult.Step.Warned && !isMemberListDenied;
     }
 
     private static String lines(ConnectionFinding.MembersElsewhere found) {

@@ -1,6 +1,6 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.launcher.client.ApiVersion;
@@ -63,9 +63,9 @@ public record Connection(
     }
 
     /** Returns a copy whose form describes the given settings, without passwords. */
-    public Connection with(ClusterAccess access) {
+    public Connection with(ConnectionSettings access) {
         // The v2 view of a connection has lost its separator.
-        ClusterAccess typed = access.with(ApiVersion.V3);
+        ConnectionSettings typed = access.with(ApiVersion.V3);
         ConnectForm now = new ConnectForm(
                 String.join(",", access.addressTexts()),
                 access.credentials().map(Credentials::user).orElse(""),

@@ -6,8 +6,8 @@ import io.e3fx.app.connect.Connection.Secrets;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.json.JsonObject;
-import io.e3fx.keyspace.formats.UnfitFileException;
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.launcher.client.ApiVersion;
@@ -63,17 +63,17 @@ public final class ConnectionsJson {
      * Parses an export file. One unknown field or value rejects the whole file, because it may be a misspelled safety
      * setting.
      */
-    public static List<Connection> parse(String text) throws UnfitFileException {
+    public static List<Connection> parse(String text) throws InvalidFileException {
         UserFiles.checkSyntax(Format.JSON, text);
         JsonObject file;
         try {
             file = JsonObject.parse(text);
         } catch (IOException _) {
-            throw new UnfitFileException(Fault.NO_CONNECTIONS);
+            throw new InvalidFileException(Fault.NO_CONNECTIONS);
         }
         List<JsonObject> objects = file.objects(LIST);
         if (!objects.equals(file.fields().get(LIST))) {
-            throw new UnfitFileException(Fault.NO_CONNECTIONS);
+            throw new InvalidFileException(Fault.NO_CONNECTIONS);
         }
         for (int i = 0; i < objects.size(); i++) {
             String name = objects.get(i).text("name");
@@ -83,7 +83,7 @@ public final class ConnectionsJson {
     }
 
     /** The messages omit the values, which may be passwords. */
-    private static void validate(JsonObject json, String name) throws UnfitFileException {
+    private static void validate(JsonObject json, String name) throws InvalidFileException {
         List<String> unknown = new ArrayList<>();
         List<String> expected = new ArrayList<>();
         json.fields().forEach((field, value) -> {
@@ -104,10 +104,10 @@ public final class ConnectionsJson {
             expected.add("ssh: \"[user@]host[:port]\"");
         }
         if (!unknown.isEmpty()) {
-            throw new UnfitFileException(Fault.UNKNOWN_FIELDS, name, String.join(", ", unknown));
+            throw new InvalidFileException(Fault.UNKNOWN_FIELDS, name, String.join(", ", unknown));
         }
         if (!expected.isEmpty()) {
-            throw new UnfitFileException(Fault.INVALID_FIELDS, name, String.join("; ", expected));
+            throw new InvalidFileException(Fault.INVALID_FIELDS, name, String.join("; ", expected));
         }
     }
 

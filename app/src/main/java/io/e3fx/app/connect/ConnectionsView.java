@@ -39,10 +39,10 @@ public final class ConnectionsView extends VBox {
         void delete(Connection connection);
 
         /** Imports connections from a file. */
-        void takeFile();
+        void importFile();
 
         /** Exports all connections to a file. */
-        void giveFile();
+        void exportFile();
     }
 
     private final Actions actions;
@@ -59,8 +59,8 @@ public final class ConnectionsView extends VBox {
     public void show(List<Connection> connections) {
         MenuButton menu = menu(
                 texts.get("connections.more"),
-                item("connections.takeFile", Icon.DIRECTORY_OPEN, actions::takeFile),
-                item("connections.giveFile", Icon.SAVE, actions::giveFile));
+                item("connections.takeFile", Icon.DIRECTORY_OPEN, actions::importFile),
+                item("connections.giveFile", Icon.SAVE, actions::exportFile));
         menu.setId("connections-more");
         Button add = Nodes.iconButton(Icon.ADD, texts.get("connections.add"), actions::add);
         add.setId("connections-add");

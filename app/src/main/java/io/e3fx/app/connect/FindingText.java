@@ -17,25 +17,25 @@ final class FindingText {
             DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withZone(ZoneId.systemDefault());
 
     private final Texts texts;
-    private final Function<? super EtcdException, String> sentences;
+    private final Function<? super EtcdException, String> failureMessages;
 
-    FindingText(Texts texts, Function<? super EtcdException, String> sentences) {
+    FindingText(Texts texts, Function<? super EtcdException, String> failureMessages) {
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
     }
 
-    String say(ConnectionFinding finding) {
+    String describe(ConnectionFinding finding) {
         return switch (finding) {
             case ConnectionFinding.Ssh(SshFailure f) -> f.describe(texts::get);
             case ConnectionFinding.NotForwarded f -> texts.get("check.notForwarded", f.address());
             case ConnectionFinding.UnknownHost f -> texts.get("check.unknownHost", f.host());
             case ConnectionFinding.Refused f -> texts.get("check.refused", f.address());
-            case ConnectionFinding.Silent f -> texts.get("check.silent", f.address());
+            case ConnectionFinding.NoResponse f -> texts.get("check.silent", f.address());
             case ConnectionFinding.PlainServer f -> texts.get("check.plainServer", f.address());
             case ConnectionFinding.TlsServer f -> texts.get("check.tlsServer", f.address());
             case ConnectionFinding.Expired f ->
                 texts.get("check.expired", DAY.format(f.notBefore()), DAY.format(f.notAfter()), f.issuer());
-            case ConnectionFinding.OtherName f -> texts.get("check.otherName", f.host(), String.join(", ", f.names()));
+            case ConnectionFinding.HostnameMismatch f -> texts.get("check.otherName", f.host(), String.join(", ", f.names()));
             case ConnectionFinding.Untrusted f -> texts.get("check.untrusted", f.issuer());
             case ConnectionFinding.EmptyIssuer _ -> texts.get("check.emptyIssuer");
             case ConnectionFinding.ClientCertificate _ -> texts.get("check.clientCertificate");
@@ -44,7 +44,7 @@ final class FindingText {
             case ConnectionFinding.NoGrpc f -> texts.get("check.noGrpc", f.version());
             case ConnectionFinding.NoAddress f ->
                 f.findings().entrySet().stream()
-                        .map(entry -> entry.getKey() + ": " + say(entry.getValue()))
+                        .map(entry -> entry.getKey() + ": " + describe(entry.getValue()))
                         .collect(Collectors.joining("\n"));
             case ConnectionFinding.NoQuorum _ -> texts.get("check.noQuorum");
             case ConnectionFinding.NeedsUser _ -> texts.get("check.needsUser");
@@ -56,7 +56,7 @@ final class FindingText {
                         f.members().stream()
                                 .map(m -> m.name() + " (" + m.advertised() + ")")
                                 .collect(Collectors.joining(", ")));
-            case ConnectionFinding.Other f -> sentences.apply(f.problem());
+            case ConnectionFinding.Other f -> failureMessages.apply(f.problem());
         };
     }
 }

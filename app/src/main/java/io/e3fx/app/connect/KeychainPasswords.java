@@ -27,7 +27,7 @@ public final class KeychainPasswords {
     }
 
     /** Stores the form's passwords. Returns false if no keychain is available. */
-    public boolean keep(ConnectForm form) {
+    public boolean store(ConnectForm form) {
         try (Keyring keychain = Keyring.create()) {
             if (!form.password().isEmpty()) {
                 keychain.setPassword(APPLICATION, user(form), form.password());

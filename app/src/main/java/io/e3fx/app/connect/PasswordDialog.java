@@ -16,14 +16,14 @@ public final class PasswordDialog extends RequestDialog {
 
     private final Connection connection;
     private final PasswordField password = new PasswordField();
-    private Optional<Connection> answer = Optional.empty();
+    private Optional<Connection> result = Optional.empty();
 
     /**
      * Creates the dialog.
      *
-     * @param answered receives the connection with its password, or empty if the user cancels
+     * @param onResult receives the connection with its password, or empty if the user cancels
      */
-    public PasswordDialog(Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> answered) {
+    public PasswordDialog(Window owner, Connection connection, Texts texts, Consumer<Optional<Connection>> onResult) {
         super(
                 owner,
                 Icon.CONNECT,
@@ -32,14 +32,14 @@ public final class PasswordDialog extends RequestDialog {
                 texts.get("cancel"));
         this.connection = connection;
         boolean isMissing = connection.secrets() == Connection.Secrets.KEYCHAIN;
-        Label sentence = Nodes.paragraph(
+        Label message = Nodes.paragraph(
                 texts.get(
                         isMissing ? "connection.ask.missing" : "connection.ask.sentence",
                         connection.form().withSshHost(connection.form().addresses())),
                 "dialog-sentence");
         password.setId("ask-password");
-        content().getChildren().addAll(sentence, field(texts.get("connect.password"), password));
-        onClosed(() -> answered.accept(answer));
+        content().getChildren().addAll(message, field(texts.get("connect.password"), password));
+        onClosed(() -> onResult.accept(result));
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class PasswordDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        answer = Optional.of(connection.with(connection
+        result = Optional.of(connection.with(connection
                 .form()
                 .with(password.getText(), connection.form().files().password())));
         close();

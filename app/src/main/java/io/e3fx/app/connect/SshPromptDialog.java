@@ -49,10 +49,10 @@ public final class SshPromptDialog extends RequestDialog {
             hostKey.setPrefRowCount(5);
             content()
                     .getChildren()
-                    .addAll(sentence(texts.get("ssh.hostKey.sentence")), field(texts.get("ssh.hostKey"), hostKey));
+                    .addAll(message(texts.get("ssh.hostKey.sentence")), field(texts.get("ssh.hostKey"), hostKey));
         } else {
             secret.setId("ssh-secret");
-            content().getChildren().addAll(sentence(prompt.message()), field(texts.get("ssh.secret"), secret));
+            content().getChildren().addAll(message(prompt.message()), field(texts.get("ssh.secret"), secret));
             secret.setAccessibleHelp(prompt.message());
         }
         onClosed(() -> {

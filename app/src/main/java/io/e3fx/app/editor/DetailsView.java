@@ -5,7 +5,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Trait;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final Texts texts;
     private final TtlPane ttl;
     private final Optional<RecentHistoryPane> history;
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final MenuButton copyAs;
     private final VBox properties = new VBox();
     private final VBox content = new VBox();
@@ -48,7 +48,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
             Texts texts,
             TtlPane ttl,
             Optional<RecentHistoryPane> history,
-            ClusterAccess access,
+            ConnectionSettings access,
             List<MenuItem> copyItems,
             FxMailbox mailbox) {
         this.texts = texts;

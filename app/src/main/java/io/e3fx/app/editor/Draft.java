@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record Draft(KeyNode base, Bytes text, Optional<UnfinishedMerge> merge) {
 
-    private static final int BYTES_A_CHARACTER = 2;
+    private static final int BYTES_PER_CHARACTER = 2;
 
     Draft(KeyNode base, Bytes text) {
         this(base, text, Optional.empty());
@@ -30,7 +30,7 @@ record Draft(KeyNode base, Bytes text, Optional<UnfinishedMerge> merge) {
 
     /** The approximate size in memory. */
     long bytes() {
-        return (long) BYTES_A_CHARACTER
+        return (long) BYTES_PER_CHARACTER
                 * (key().bytes().size()
                         + base.value().map(Bytes::size).orElse(0)
                         + text.size()

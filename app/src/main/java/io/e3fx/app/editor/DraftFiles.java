@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 final class DraftFiles {
 
     /** The limit for one file, which holds both the base and the edited value. Larger files stay on disk unread. */
-    static final long MOST_FILE_BYTES = 64L * 1024 * 1024;
+    static final long MAX_FILE_BYTES = 64L * 1024 * 1024;
 
     private static final String SUFFIX = ".draft";
-    private static final String DAMAGED = ".damaged";
+    private static final String CORRUPT_SUFFIX = ".damaged";
 
     /** The worst-case ratio of file size to memory size: a two-byte character is escaped as six bytes. */
     private static final int GROWTH = 3;
@@ -43,21 +43,21 @@ final class DraftFiles {
     /**
      * The result of loading the folder.
      *
-     * @param damaged the unreadable files, which were renamed so that nothing overwrites them
+     * @param corrupt the unreadable files, which were renamed so that nothing overwrites them
      */
-    record Found(List<Draft> drafts, List<Path> damaged) {}
+    record Found(List<Draft> drafts, List<Path> corrupt) {}
 
     /** Loads drafts up to the limits. The rest stay on disk. */
     Found load() throws IOException {
         List<Draft> drafts = new ArrayList<>();
-        List<Path> damaged = new ArrayList<>();
+        List<Path> corrupt = new ArrayList<>();
         for (Path file : files()) {
-            if (!limits.haveRoom(drafts)) {
+            if (!limits.hasCapacity(drafts)) {
                 break;
             }
             Optional<Draft> draft = read(file);
             if (draft.isEmpty()) {
-                damaged.add(setAside(file));
+                corrupt.add(quarantine(file));
                 continue;
             }
             drafts.add(draft.get());
@@ -67,7 +67,7 @@ final class DraftFiles {
                 Files.move(file, expected);
             }
         }
-        return new Found(drafts, damaged);
+        return new Found(drafts, corrupt);
     }
 
     private List<Path> files() throws IOException {
@@ -79,14 +79,14 @@ final class DraftFiles {
         }
     }
 
-    private static Path setAside(Path file) throws IOException {
-        Path aside = file.resolveSibling(file.getFileName() + DAMAGED);
+    private static Path quarantine(Path file) throws IOException {
+        Path aside = file.resolveSibling(file.getFileName() + CORRUPT_SUFFIX);
         return Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private Optional<Draft> read(Path file) {
         try {
-            if (Files.size(file) > MOST_FILE_BYTES) {
+            if (Files.size(file) > MAX_FILE_BYTES) {
                 return Optional.empty();
             }
             return Optional.of(DraftJson.parse(Files.readString(file, StandardCharsets.US_ASCII)));
@@ -108,7 +108,7 @@ final class DraftFiles {
 
     /** Omits the merge if it would make the file too large to be read back. */
     private static Draft fitting(Draft draft) {
-        return GROWTH * draft.bytes() > MOST_FILE_BYTES ? draft.withoutMerge() : draft;
+        return GROWTH * draft.bytes() > MAX_FILE_BYTES ? draft.withoutMerge() : draft;
     }
 
     /** Deletes the draft's file, unless another instance of the app has since stored a different draft in it. */

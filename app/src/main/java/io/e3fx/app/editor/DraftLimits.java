@@ -14,7 +14,7 @@ record DraftLimits(int maxDrafts, long maxBytes) {
     static final DraftLimits DEFAULTS = new DraftLimits(200, 64L * 1024 * 1024);
 
     /** Whether another draft may be added to these. */
-    boolean haveRoom(Collection<Draft> drafts) {
+    boolean hasCapacity(Collection<Draft> drafts) {
         return drafts.size() < maxDrafts
                 && drafts.stream().mapToLong(Draft::bytes).sum() < maxBytes;
     }

@@ -28,9 +28,9 @@ final class DraftWriter {
      * The result of a write.
      *
      * @param problem the first I/O error; the next attempt retries everything that failed
-     * @param leftOut the keys whose drafts exceed the limits
+     * @param omitted the keys whose drafts exceed the limits
      */
-    record Outcome(Optional<String> problem, List<Key> leftOut) {}
+    record Outcome(Optional<String> problem, List<Key> omitted) {}
 
     synchronized DraftFiles.Found load() throws IOException {
         DraftFiles.Found found = files.load();
@@ -41,24 +41,24 @@ final class DraftWriter {
     /** Writes new and changed drafts and deletes obsolete ones. At the limit, drafts already on disk take priority. */
     synchronized Outcome write(Map<Key, Draft> wanted) {
         List<String> problems = new ArrayList<>();
-        List<Key> leftOut = new ArrayList<>();
+        List<Key> omitted = new ArrayList<>();
         for (Draft draft : List.copyOf(written.values())) {
             if (!wanted.containsKey(draft.key()) && attempt(problems, () -> files.remove(draft))) {
                 written.remove(draft.key());
             }
         }
-        List<Draft> kept = new ArrayList<>();
+        List<Draft> accepted = new ArrayList<>();
         for (Draft draft : ordered(wanted)) {
-            if (!limits.haveRoom(kept)) {
-                leftOut.add(draft.key());
+            if (!limits.hasCapacity(accepted)) {
+                omitted.add(draft.key());
                 continue;
             }
-            kept.add(draft);
+            accepted.add(draft);
             if (!draft.equals(written.get(draft.key())) && attempt(problems, () -> files.save(draft))) {
                 written.put(draft.key(), draft);
             }
         }
-        return new Outcome(problems.stream().findFirst(), List.copyOf(leftOut));
+        return new Outcome(problems.stream().findFirst(), List.copyOf(omitted));
     }
 
     private List<Draft> ordered(Map<Key, Draft> wanted) {

@@ -20,11 +20,11 @@ public final class Drafts {
     private final Background background;
     private final DraftLimits limits;
     private final Duration firstRetry;
-    private final Map<String, DraftKeeper> keepers = new HashMap<>();
+    private final Map<String, DraftStore> stores = new HashMap<>();
 
     /** Stores drafts in the given folder, which need not exist. */
     public Drafts(Path home, Background background) {
-        this(home, background, DraftLimits.DEFAULTS, DraftKeeper.FIRST_RETRY);
+        this(home, background, DraftLimits.DEFAULTS, DraftStore.FIRST_RETRY);
     }
 
     Drafts(Path home, Background background, DraftLimits limits, Duration firstRetry) {
@@ -40,19 +40,19 @@ public final class Drafts {
         void restored(List<Key> keys);
 
         /** Called when {@code count} files could not be read and were renamed. */
-        void damaged(int count);
+        void corrupt(int count);
 
         /** Called when drafts cannot be persisted. Not repeated until the problem has cleared. */
-        void warn(Trouble trouble);
+        void warn(StorageError error);
     }
 
     /** The reason why drafts cannot be persisted. */
-    public sealed interface Trouble {
+    public sealed interface StorageError {
         /** An I/O error occurred. Failed writes are retried. */
-        record NotWritten(String problem) implements Trouble {}
+        record NotWritten(String problem) implements StorageError {}
 
         /** There are too many drafts, or too large ones. */
-        record NoRoom(List<Key> keys) implements Trouble {}
+        record LimitExceeded(List<Key> keys) implements StorageError {}
     }
 
     /** The folder of all drafts. */
@@ -65,9 +65,9 @@ public final class Drafts {
      * cancelled. They then pass to the next editor.
      */
     public Subscription join(String clusterId, EditorViewModel editor, Listener listener) {
-        return keepers.computeIfAbsent(clusterId, id -> {
+        return stores.computeIfAbsent(clusterId, id -> {
                     DraftFiles files = new DraftFiles(home.resolve(folderName(id)), limits);
-                    return new DraftKeeper(new DraftWriter(files, limits), background, firstRetry);
+                    return new DraftStore(new DraftWriter(files, limits), background, firstRetry);
                 })
                 .join(editor, listener);
     }

@@ -45,11 +45,11 @@ public final class DraftsView extends StackPane implements AutoCloseable {
         list.setCellFactory(_ -> new DraftCell());
         list.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER) {
-                chosen().ifPresent(open);
+                selected().ifPresent(open);
                 press.consume();
             }
         });
-        empty.say(Icon.EDIT, texts.get("drafts.none.title"), texts.get("drafts.none.sentence"));
+        empty.display(Icon.EDIT, texts.get("drafts.none.title"), texts.get("drafts.none.sentence"));
         getChildren().addAll(list, empty);
         subscriptions.add(model.draftKeysProperty().subscribe(this::show));
     }
@@ -59,15 +59,15 @@ public final class DraftsView extends StackPane implements AutoCloseable {
         subscriptions.close();
     }
 
-    private Optional<Key> chosen() {
+    private Optional<Key> selected() {
         return Optional.ofNullable(list.getSelectionModel().getSelectedItem());
     }
 
     private void show(Set<Key> keys) {
-        Optional<Key> chosen = chosen();
+        Optional<Key> selected = selected();
         List<Key> sorted = keys.stream().sorted().toList();
         list.getItems().setAll(sorted);
-        chosen.filter(keys::contains)
+        selected.filter(keys::contains)
                 .ifPresentOrElse(
                         list.getSelectionModel()::select,
                         () -> list.getSelectionModel().selectFirst());

@@ -33,16 +33,16 @@ public sealed interface EditState {
     /**
      * The server's version of a key or directory is shown.
      *
-     * @param remark a notice to show with it
+     * @param noteText a notice to show with it
      */
-    record Viewing(KeyNode node, Remark remark) implements EditState {
+    record Viewing(KeyNode node, ViewNote noteText) implements EditState {
         public Viewing(KeyNode node) {
-            this(node, Remark.NONE);
+            this(node, ViewNote.NONE);
         }
     }
 
     /** A notice that is shown with the value. */
-    enum Remark {
+    enum ViewNote {
         NONE,
         /** The server already had the draft's value, so nothing was written. */
         ALREADY_SO,
@@ -136,7 +136,7 @@ public sealed interface EditState {
     /** An event that drives the state machine. */
     sealed interface Input {
         /** The selection changed. */
-        record Chosen(Optional<Key> key) implements Input {}
+        record Selected(Optional<Key> key) implements Input {}
 
         /** The key was read. */
         record Read(KeyNode node) implements Input {}
@@ -145,7 +145,7 @@ public sealed interface EditState {
         record Reread(KeyNode node) implements Input {}
 
         /** A read found that the key does not exist. */
-        record NotThere(Key key) implements Input {}
+        record NotFound(Key key) implements Input {}
 
         /** The key could not be read. */
         record NotRead(Key key, EtcdException problem) implements Input {}
@@ -154,7 +154,7 @@ public sealed interface EditState {
         record Begin() implements Input {}
 
         /** Editing was requested but is blocked. */
-        record Hold(Remark why) implements Input {}
+        record Hold(ViewNote reason) implements Input {}
 
         /** The user edited the draft. */
         record Typed(Bytes draft) implements Input {}
@@ -166,7 +166,7 @@ public sealed interface EditState {
         record SaveAnyway() implements Input {}
 
         /** The user asked to recreate the removed key from the draft. */
-        record CreateAgain() implements Input {}
+        record Recreate() implements Input {}
 
         /** The save has completed. */
         record Written(WriteOutcome outcome, Optional<ConflictText> conflictText) implements Input {

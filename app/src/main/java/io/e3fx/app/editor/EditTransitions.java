@@ -7,7 +7,7 @@ import io.e3fx.app.editor.EditState.Input;
 import io.e3fx.app.editor.EditState.Loading;
 import io.e3fx.app.editor.EditState.Note;
 import io.e3fx.app.editor.EditState.Nothing;
-import io.e3fx.app.editor.EditState.Remark;
+import io.e3fx.app.editor.EditState.ViewNote;
 import io.e3fx.app.editor.EditState.Resolving;
 import io.e3fx.app.editor.EditState.Saving;
 import io.e3fx.app.editor.EditState.Theirs;
@@ -17,7 +17,7 @@ import io.e3fx.app.formats.ValueWarning;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.WriteOutcome;
 import java.util.Optional;
 
@@ -32,21 +32,21 @@ final class EditTransitions {
 
     static EditState next(EditState state, Input input) {
         return switch (input) {
-            case Input.Chosen chosen ->
-                chosen.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
+            case Input.Selected selected ->
+                selected.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
             case Input.Read read -> read(state, read.node());
             case Input.Reread(KeyNode node) ->
                 state instanceof Editing editing && isAbout(state, node.key())
                         ? withTheirs(editing.base(), editing.draft(), node, editing.note())
                         : read(state, node);
-            case Input.NotThere notThere -> isAbout(state, notThere.key()) ? notThere(state, notThere.key()) : state;
+            case Input.NotFound notFound -> isAbout(state, notFound.key()) ? notFound(state, notFound.key()) : state;
             case Input.NotRead notRead -> isAbout(state, notRead.key()) ? notRead(state, notRead) : state;
             case Input.Begin _ -> begin(state);
-            case Input.Hold hold -> hold(state, hold.why());
+            case Input.Hold hold -> hold(state, hold.reason());
             case Input.Typed typed -> typed(state, typed.draft());
             case Input.Save _ -> save(state);
             case Input.SaveAnyway _ -> saveAnyway(state);
-            case Input.CreateAgain _ -> createAgain(state);
+            case Input.Recreate _ -> recreate(state);
             case Input.Written written -> state instanceof Saving saving ? written(saving, written) : state;
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
@@ -79,7 +79,7 @@ final class EditTransitions {
     /** Classifies a rejected save: the same value was already written, only the TTL changed, or there is a conflict. */
     private static EditState compared(Comparing comparing, KeyNode node) {
         if (isValue(node, comparing.draft())) {
-            return new Viewing(node, Remark.ALREADY_SO);
+            return new Viewing(node, ViewNote.ALREADY_SO);
         }
         return withTheirs(comparing.base(), comparing.draft(), node, new Note.Conflict());
     }
@@ -96,7 +96,7 @@ final class EditTransitions {
     private static EditState resolved(Resolving resolving, KeyNode node) {
         boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
         if (isMine) {
-            return new Viewing(node, Remark.SAVED_AFTER_ALL);
+            return new Viewing(node, ViewNote.SAVED_AFTER_ALL);
         }
         return withTheirs(resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
     }
@@ -112,7 +112,7 @@ final class EditTransitions {
         return note instanceof Note.Conflict ? new Note.Renewed() : note;
     }
 
-    private static EditState notThere(EditState state, Key key) {
+    private static EditState notFound(EditState state, Key key) {
         return switch (state) {
             case Gone gone -> gone;
             case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN);
@@ -136,15 +136,15 @@ final class EditTransitions {
             case Resolving resolving ->
                 new Editing(resolving.base(), resolving.draft(), SAME, new Note.Unknown(resolving.details()));
             case Viewing _
-            when notRead.problem() instanceof RefusedException -> new Unreadable(notRead.key(), notRead.problem());
+            when notRead.problem() instanceof RejectedException -> new Unreadable(notRead.key(), notRead.problem());
             case Nothing _, Viewing _, Editing _, Saving _ -> state;
         };
     }
 
-    private static EditState hold(EditState state, Remark why) {
+    private static EditState hold(EditState state, ViewNote reason) {
         return switch (state) {
-            case Viewing viewing when !viewing.node().isDirectory() -> new Viewing(viewing.node(), why);
-            case Editing editing when !editing.isChanged() -> new Viewing(editing.base(), why);
+            case Viewing viewing when !viewing.node().isDirectory() -> new Viewing(viewing.node(), reason);
+            case Editing editing when !editing.isChanged() -> new Viewing(editing.base(), reason);
             default -> state;
         };
     }
@@ -170,14 +170,14 @@ final class EditTransitions {
         if (state instanceof Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && editing.isAlreadyThere()) {
-            return new Viewing(now, Remark.ALREADY_SO);
+            return new Viewing(now, ViewNote.ALREADY_SO);
         }
         return state instanceof Editing editing && editing.isChanged() && !(editing.theirs() instanceof Theirs.Removed)
                 ? warned(editing).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
                 : state;
     }
 
-    private static EditState createAgain(EditState state) {
+    private static EditState recreate(EditState state) {
         return state instanceof Editing editing && editing.theirs() instanceof Theirs.Removed
                 ? warned(editing).orElseGet(() -> created(editing))
                 : state;
@@ -227,7 +227,7 @@ final class EditTransitions {
             return comparing;
         }
         Key key = saving.base().key();
-        return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notThere(comparing, key));
+        return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notFound(comparing, key));
     }
 
     private static EditState saved(Saving saving, KeyNode node) {
@@ -237,8 +237,8 @@ final class EditTransitions {
                 : new Viewing(node);
     }
 
-    private static EditState notSaved(Saving saving, Note why) {
-        return new Editing(saving.base(), saving.draft(), saving.theirs(), why);
+    private static EditState notSaved(Saving saving, Note reason) {
+        return new Editing(saving.base(), saving.draft(), saving.theirs(), reason);
     }
 
     private static EditState serverChanged(EditState state, KeyNode node) {
@@ -249,16 +249,16 @@ final class EditTransitions {
             case Viewing viewing -> node.modRevision() > viewing.node().modRevision() ? new Viewing(node) : state;
             case Gone _, Unreadable _ -> new Viewing(node);
             case Editing editing
-            when isNews(node, editing.base(), editing.theirs()) ->
+            when isNewer(node, editing.base(), editing.theirs()) ->
                 withTheirs(editing.base(), editing.draft(), node, editing.note());
             case Saving saving
-            when isNews(node, saving.base(), saving.theirs()) ->
+            when isNewer(node, saving.base(), saving.theirs()) ->
                 new Saving(saving.base(), saving.draft(), new Theirs.Changed(node));
             case Nothing _, Loading _, Editing _, Saving _, Comparing _, Resolving _ -> state;
         };
     }
 
-    private static boolean isNews(KeyNode node, KeyNode base, Theirs theirs) {
+    private static boolean isNewer(KeyNode node, KeyNode base, Theirs theirs) {
         long known = theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
         return node.modRevision() > known;
     }

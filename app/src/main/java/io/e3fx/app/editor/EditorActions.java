@@ -12,10 +12,10 @@ public interface EditorActions {
     void delete(KeyNode node);
 
     /** Whether the cluster has a history from which deleted keys can be restored. */
-    boolean keepsHistory();
+    boolean hasHistory();
 
     /** Restores this key and the keys below it after confirmation. */
-    void bringBack(Key path);
+    void restore(Key path);
 
     /** Copies the text to the clipboard and notifies the user. */
     void copy(String text, String what);

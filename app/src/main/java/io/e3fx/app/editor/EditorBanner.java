@@ -22,16 +22,16 @@ import javafx.scene.control.Button;
 final class EditorBanner {
 
     /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
-    private static final int BRIEF = 30;
+    private static final int MAX_EXCERPT_CHARS = 30;
 
     /** The number of characters scanned for the excerpt. More would matter only if they were mostly whitespace. */
-    private static final int LOOKED_AT = 300;
+    private static final int MAX_SCANNED_CHARS = 300;
 
     private final EditorViewModel model;
     private final EditorPages pages;
     private final OwnChanges own;
     private final Texts texts;
-    private final Function<EtcdException, String> sentences;
+    private final Function<EtcdException, String> failureMessages;
     private final Banner banner = new Banner();
 
     EditorBanner(
@@ -39,12 +39,12 @@ final class EditorBanner {
             EditorPages pages,
             OwnChanges own,
             Texts texts,
-            Function<EtcdException, String> sentences) {
+            Function<EtcdException, String> failureMessages) {
         this.model = model;
         this.pages = pages;
         this.own = own;
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
     }
 
     Node pane() {
@@ -59,7 +59,7 @@ final class EditorBanner {
         }
         switch (state) {
             case EditState.Editing editing -> showEditing(editing);
-            case EditState.Viewing viewing -> showRemark(viewing);
+            case EditState.Viewing viewing -> showViewNote(viewing);
             case EditState.Nothing _,
                     EditState.Loading _,
                     EditState.Gone _,
@@ -74,7 +74,7 @@ final class EditorBanner {
         if (state instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && now.modRevision() > merging.theirs().modRevision()) {
-            banner.say(
+            banner.display(
                     Banner.Tone.WARNING,
                     texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
                     texts.get("banner.changedAgain.sentence"),
@@ -84,27 +84,27 @@ final class EditorBanner {
         }
     }
 
-    private void showRemark(EditState.Viewing viewing) {
+    private void showViewNote(EditState.Viewing viewing) {
         String index = Texts.number(viewing.node().modRevision());
-        switch (viewing.remark()) {
+        switch (viewing.noteText()) {
             case NONE -> banner.hide();
             case ALREADY_SO ->
-                banner.say(
+                banner.display(
                         Banner.Tone.INFO,
                         texts.get("banner.alreadySo.title"),
                         texts.get("banner.alreadySo.sentence", index));
             case SAVED_AFTER_ALL ->
-                banner.say(
+                banner.display(
                         Banner.Tone.INFO,
                         texts.get("banner.savedAfterAll.title"),
                         texts.get("banner.savedAfterAll.sentence", index));
             case TOO_MANY_DRAFTS ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         texts.get("banner.tooManyDrafts.title"),
                         texts.get("banner.tooManyDrafts.sentence"));
             case DRAFT_ELSEWHERE ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         texts.get("banner.draftElsewhere.title"),
                         texts.get("banner.draftElsewhere.sentence"));
@@ -120,7 +120,7 @@ final class EditorBanner {
             case Theirs.Removed removed -> showRemoved(editing.base(), removed);
             case Theirs.Changed changed
             when editing.isAlreadyThere() ->
-                banner.say(
+                banner.display(
                         Banner.Tone.INFO,
                         texts.get("banner.alreadySo.title"),
                         texts.get(
@@ -136,13 +136,13 @@ final class EditorBanner {
         Node saveAnyway = small(texts.get("banner.saveAnyway"), model::saveAnyway);
         switch (warning) {
             case ValueWarning.LostBytes(int count) ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         texts.get("banner.replaced.title"),
                         texts.get("banner.replaced.sentence", count),
                         saveAnyway);
             case ValueWarning.Broken(Format format, FormatCheck.Invalid error) ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         texts.get("banner.broken.title", texts.get("format." + format)),
                         texts.get(
@@ -155,50 +155,50 @@ final class EditorBanner {
     }
 
     private void showRemoved(KeyNode base, Theirs.Removed removed) {
-        Optional<String> way = own.way(base.key(), removed.modRevision());
-        String whose = switch (removed.how()) {
+        Optional<String> changeSource = own.changeSource(base.key(), removed.modRevision());
+        String causeText = switch (removed.how()) {
             case UNKNOWN -> "banner.gone";
             case DELETED -> "banner.removed";
             case EXPIRED -> "banner.expired";
         };
-        banner.say(
+        banner.display(
                 Banner.Tone.DANGER,
-                texts.get((way.isPresent() ? "banner.ownRemoved" : whose) + ".title"),
-                way.map(words -> texts.get("banner.ownRemoved.sentence", words))
+                texts.get((changeSource.isPresent() ? "banner.ownRemoved" : causeText) + ".title"),
+                changeSource.map(words -> texts.get("banner.ownRemoved.sentence", words))
                         .orElseGet(() -> texts.get("banner.removed.sentence")),
-                small(texts.get("banner.createAgain"), model::createAgain, Styles.ACCENT),
+                small(texts.get("banner.createAgain"), model::recreate, Styles.ACCENT),
                 small(texts.get("banner.discard"), model::revert));
     }
 
     private void showChanged(EditState.Editing editing, KeyNode now) {
         boolean isConflict = editing.note() instanceof Note.Conflict;
         String what = isConflict ? "banner.conflict" : "banner.changed";
-        Optional<String> way = own.way(now.key(), now.modRevision());
-        banner.say(
+        Optional<String> changeSource = own.changeSource(now.key(), now.modRevision());
+        banner.display(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
-                texts.get(what + (way.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
-                way.map(words -> ownSentence(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
+                texts.get(what + (changeSource.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
+                changeSource.map(words -> ownChangeMessage(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
                 small(texts.get("banner.showTheirs"), pages::showTheirChange),
                 mergeButton(editing, now),
                 small(texts.get("banner.keepMine"), model::keepMine),
-                small(texts.get(way.isPresent() ? "banner.takeOther" : "banner.takeTheirs"), model::takeTheirs));
+                small(texts.get(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs"), model::takeTheirs));
     }
 
-    private String ownSentence(EditState.Editing editing, KeyNode now, String way) {
-        return texts.get("banner.own.sentence", brief(now), way, brief(editing.base()));
+    private String ownChangeMessage(EditState.Editing editing, KeyNode now, String changeSource) {
+        return texts.get("banner.own.sentence", brief(now), changeSource, brief(editing.base()));
     }
 
     /** Returns a one-line excerpt of the value for use in a message. */
     private static String brief(KeyNode node) {
         Bytes bytes = node.value().orElse(Bytes.EMPTY);
         String value = ByteKind.summary(bytes).orElseGet(bytes::text);
-        String line = cut(value, LOOKED_AT).strip().replaceAll("\\s+", " ");
-        String brief = cut(line, BRIEF);
-        return brief.length() == line.length() && value.length() <= LOOKED_AT ? brief : brief + "\u2026";
+        String line = truncate(value, MAX_SCANNED_CHARS).strip().replaceAll("\\s+", " ");
+        String brief = truncate(line, MAX_EXCERPT_CHARS);
+        return brief.length() == line.length() && value.length() <= MAX_SCANNED_CHARS ? brief : brief + "\u2026";
     }
 
-    private static String cut(String text, int most) {
-        int end = Math.min(text.length(), most);
+    private static String truncate(String text, int maxLength) {
+        int end = Math.min(text.length(), maxLength);
         boolean isHalf = end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
         return text.substring(0, isHalf ? end - 1 : end);
     }
@@ -207,21 +207,21 @@ final class EditorBanner {
         switch (note) {
             case Note.None _, Note.Warned _ -> banner.hide();
             case Note.Conflict _ ->
-                banner.say(
+                banner.display(
                         Banner.Tone.DANGER,
                         texts.get("banner.conflict.unread.title"),
                         texts.get("banner.conflict.sentence"),
                         small(texts.get("retry"), model::reload));
             case Note.Renewed _ ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         texts.get("banner.renewed.title"),
                         texts.get("banner.renewed.sentence"),
                         small(texts.get("editor.save"), model::save, Styles.ACCENT));
-            case Note.Failed failed -> showFailure(sentences.apply(failed.problem()));
+            case Note.Failed failed -> showFailure(failureMessages.apply(failed.problem()));
             case Note.GuardFailed(var text) -> showFailure(text.in(texts));
             case Note.Unknown _ ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         texts.get("banner.unknown.title"),
                         texts.get("banner.unknown.sentence"),
@@ -230,7 +230,7 @@ final class EditorBanner {
     }
 
     private void showFailure(String reason) {
-        banner.say(
+        banner.display(
                 Banner.Tone.DANGER, texts.get("banner.failed.title"), reason, small(texts.get("retry"), model::save));
     }
 

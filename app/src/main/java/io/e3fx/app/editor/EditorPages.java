@@ -79,7 +79,7 @@ final class EditorPages implements AutoCloseable {
                 && canMerge(editing.base(), editing.draft(), theirs)) {
             Key key = editing.base().key();
             set(merging(value(editing.base()), editing.draft().text(), theirs, Optional.empty()));
-            keep(key);
+            trackProgress(key);
         }
     }
 
@@ -90,16 +90,16 @@ final class EditorPages implements AutoCloseable {
                 && theirs.value().stream().allMatch(Bytes::isText);
     }
 
-    private Page.Merging merging(String base, String mine, KeyNode theirs, Optional<MergeProgress> left) {
-        return new Page.Merging(new MergeViewModel(base, mine, value(theirs), left, background), theirs);
+    private Page.Merging merging(String base, String mine, KeyNode theirs, Optional<MergeProgress> saved) {
+        return new Page.Merging(new MergeViewModel(base, mine, value(theirs), saved, background), theirs);
     }
 
     /** Stores the merge's progress with the draft until the merge is applied or cancelled. */
-    private void keep(Key key) {
+    private void trackProgress(Key key) {
         if (pages.get(key) instanceof Page.Merging merging && !merging.theirs().isDirectory()) {
             merging.merge().stateProperty().subscribe(state -> {
                 if (state instanceof MergeViewModel.State.Ready && merging.equals(pages.get(key))) {
-                    model.keepMerge(
+                    model.storeMerge(
                             key, merging.merge().progress().map(now -> new UnfinishedMerge(merging.theirs(), now)));
                 }
             });
@@ -112,17 +112,17 @@ final class EditorPages implements AutoCloseable {
             return;
         }
         model.merge(key)
-                .ifPresent(kept -> state.shown()
-                        .filter(base -> canMerge(base, state.typed().orElse(Bytes.EMPTY), kept.theirs()))
+                .ifPresent(stored -> state.shown()
+                        .filter(base -> canMerge(base, state.typed().orElse(Bytes.EMPTY), stored.theirs()))
                         .ifPresent(base -> {
                             pages.put(
                                     key,
                                     merging(
                                             value(base),
                                             state.typed().orElse(Bytes.EMPTY).text(),
-                                            kept.theirs(),
-                                            Optional.of(kept.progress())));
-                            keep(key);
+                                            stored.theirs(),
+                                            Optional.of(stored.progress())));
+                            trackProgress(key);
                         }));
     }
 
@@ -157,7 +157,7 @@ final class EditorPages implements AutoCloseable {
         Page before = pages.put(key, next);
         if (before != null && !before.equals(next)) {
             end(before);
-            model.keepMerge(key, Optional.empty());
+            model.storeMerge(key, Optional.empty());
         }
     }
 

@@ -37,7 +37,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final EditorActions actions;
     private final OwnChanges own;
     private final Texts texts;
-    private final Function<EtcdException, String> sentences;
+    private final Function<EtcdException, String> failureMessages;
     private final EditorHeader header;
     private final EditorBanner banner;
     private final EmptyState empty = new EmptyState();
@@ -53,16 +53,16 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             EditorViewModel model,
             EditorActions actions,
             ValueContext values,
-            Function<EtcdException, String> sentences,
+            Function<EtcdException, String> failureMessages,
             OwnChanges own) {
         this.model = model;
         this.actions = actions;
         this.own = own;
         this.texts = values.texts();
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         pages = new EditorPages(model, values.background());
         header = new EditorHeader(model, pages, actions, texts, this::edit);
-        banner = new EditorBanner(model, pages, own, texts, sentences);
+        banner = new EditorBanner(model, pages, own, texts, failureMessages);
         footer = new EditorFooter(texts);
         getStyleClass().add("editor");
         value = new ValuePane(texts.get("editor.value.accessible"), values);
@@ -71,11 +71,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         comparison = new ComparisonView(values.background(), texts, back);
         merge = new MergeView(values.background(), texts, pages::useMerged, this::back);
         comparisonFinder = new Finder(values, comparison.lines(), (_, _) -> {}, comparison::focus);
-        comparison.setFinding(comparisonFinder.bar());
+        comparison.setFindBar(comparisonFinder.bar());
         comparison.addEventHandler(KeyEvent.KEY_PRESSED, comparisonFinder::escape);
         mergeFinder = new Finder(values, merge.result(), merge::find, merge::focusResult);
         mergeFinder.setEditable(true);
-        merge.setFinding(mergeFinder.bar());
+        merge.setFindBar(mergeFinder.bar());
         merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
         VBox top = new VBox();
         Nodes.fill(top, header, banner.pane());
@@ -85,7 +85,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         subscriptions.add(value.brokenProperty().subscribe(model::holdSaving));
         subscriptions.add(model.stateProperty().subscribe(_ -> show()));
         subscriptions.add(pages.pageProperty().subscribe(_ -> show()));
-        subscriptions.add(own.known().subscribe(_ -> tellWhose()));
+        subscriptions.add(own.known().subscribe(_ -> refreshAuthor()));
     }
 
     public ValuePane value() {
@@ -94,18 +94,18 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     /** The value pane, if it is visible. */
     public Optional<ValuePane> shownValue() {
-        return isInSight(value) ? Optional.of(value) : Optional.empty();
+        return isDisplayed(value) ? Optional.of(value) : Optional.empty();
     }
 
     /** The finder of the visible page: the value, the diff or the merge result. */
     public Optional<Finder> shownFinder() {
-        if (isInSight(comparison)) {
+        if (isDisplayed(comparison)) {
             return Optional.of(comparisonFinder);
         }
-        return isInSight(merge) ? Optional.of(mergeFinder) : shownValue().map(ValuePane::finder);
+        return isDisplayed(merge) ? Optional.of(mergeFinder) : shownValue().map(ValuePane::finder);
     }
 
-    private boolean isInSight(Node node) {
+    private boolean isDisplayed(Node node) {
         return getScene() != null && node.equals(getCenter());
     }
 
@@ -162,7 +162,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     /**
      * Updates the view, because a change may be identified as this app's own only after its watch event has arrived.
      */
-    private void tellWhose() {
+    private void refreshAuthor() {
         if (model.stateProperty().get() instanceof EditState.Editing editing
                 && !(editing.theirs() instanceof Theirs.Same)) {
             show();
@@ -204,7 +204,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             comparison.show(
                     texts.get(
-                            own.way(theirs.key(), theirs.modRevision()).isPresent() ? "compare.own" : "compare.theirs",
+                            own.changeSource(theirs.key(), theirs.modRevision()).isPresent() ? "compare.own" : "compare.theirs",
                             Texts.number(theirs.modRevision())),
                     text,
                     theirs.value().orElse(Bytes.EMPTY));
@@ -218,12 +218,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return merge;
     }
 
-    private Node[] waysBack(Key key) {
-        if (!actions.keepsHistory()) {
+    private Node[] restoreButtons(Key key) {
+        if (!actions.hasHistory()) {
             return new Node[0];
         }
         Button button = Nodes.button(
-                Icon.HISTORY, texts.get("editor.gone.bringBack"), () -> actions.bringBack(key), Styles.ACCENT);
+                Icon.HISTORY, texts.get("editor.gone.bringBack"), () -> actions.restore(key), Styles.ACCENT);
         button.setId("bring-back");
         return new Node[] {button};
     }
@@ -232,19 +232,19 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         Nodes.show(footer, false);
         switch (state) {
             case EditState.Gone gone ->
-                empty.say(
+                empty.display(
                         Icon.DELETE,
                         texts.get("editor.gone.title." + gone.how()),
                         texts.get("editor.gone." + gone.how(), gone.key()),
-                        waysBack(gone.key()));
+                        restoreButtons(gone.key()));
             case EditState.Unreadable unreadable ->
-                empty.say(
+                empty.display(
                         Icon.WARNING,
                         texts.get("editor.unreadable.title"),
-                        sentences.apply(unreadable.problem()),
+                        failureMessages.apply(unreadable.problem()),
                         Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
-            case EditState.Loading _ -> empty.say(Icon.STARTING, texts.get("editor.loading"), "");
-            default -> empty.say(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
+            case EditState.Loading _ -> empty.display(Icon.STARTING, texts.get("editor.loading"), "");
+            default -> empty.display(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
         }
         setCenter(empty);
     }

@@ -36,14 +36,14 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  */
 public final class EditorViewModel {
 
-    private static final Duration SHORTEST_TTL = Duration.ofSeconds(1);
+    private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
     private final KeyAccess access;
     private final Background background;
     private final InstantSource clock;
     private final Function<Key, Optional<KeyNode>> knownDirectory;
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
-    private final Map<Key, EditState> aside = new HashMap<>();
+    private final Map<Key, EditState> retained = new HashMap<>();
 
     /** Contains only keys that have a draft. */
     private final Map<Key, UnfinishedMerge> merges = new HashMap<>();
@@ -82,7 +82,7 @@ public final class EditorViewModel {
         this.background = background;
         this.clock = clock;
         this.knownDirectory = knownDirectory;
-        state.subscribe(_ -> noteDrafts());
+        state.subscribe(_ -> publishDrafts());
     }
 
     ReadOnlyObjectProperty<Map<Key, Draft>> draftsProperty() {
@@ -111,25 +111,25 @@ public final class EditorViewModel {
                     state.set(restored);
                     read(key);
                 }
-            } else if (typedAside(key).isEmpty()) {
+            } else if (retainedDraft(key).isEmpty()) {
                 draft.merge().ifPresent(merge -> merges.put(key, merge));
-                aside.put(key, restored);
+                retained.put(key, restored);
             }
         }
-        noteDrafts();
+        publishDrafts();
     }
 
-    private Optional<Bytes> typedAside(Key key) {
-        return Optional.ofNullable(aside.get(key)).flatMap(EditState::typed);
+    private Optional<Bytes> retainedDraft(Key key) {
+        return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
     }
 
     private boolean isShown(Key key) {
         return state.get().path().filter(key::equals).isPresent();
     }
 
-    private void noteDrafts() {
+    private void publishDrafts() {
         Map<Key, Draft> now = new HashMap<>();
-        aside.values().forEach(laidAside -> note(now, laidAside));
+        retained.values().forEach(retainedState -> note(now, retainedState));
         if (isDraft(state.get())) {
             note(now, state.get());
         }
@@ -153,11 +153,11 @@ public final class EditorViewModel {
     }
 
     /** Stores the merge's progress with the key's draft, or clears it if {@code merge} is empty. */
-    void keepMerge(Key key, Optional<UnfinishedMerge> merge) {
+    void storeMerge(Key key, Optional<UnfinishedMerge> merge) {
         if (!merge.equals(merge(key))) {
             merges.remove(key);
-            merge.ifPresent(kept -> merges.put(key, kept));
-            noteDrafts();
+            merge.ifPresent(stored -> merges.put(key, stored));
+            publishDrafts();
         }
     }
 
@@ -170,29 +170,29 @@ public final class EditorViewModel {
     }
 
     /** Shows another key. The previous key's draft is retained until that key is selected again. */
-    public void choose(Optional<Key> key) {
+    public void select(Optional<Key> key) {
         if (key.equals(state.get().path())) {
             return;
         }
         EditState left = state.get();
-        left.path().ifPresent(path -> asideOf(path, left).ifPresent(kept -> aside.put(path, kept)));
-        Optional<EditState> back = key.map(aside::remove);
-        state.set(back.orElseGet(() -> left.next(new Input.Chosen(key))));
+        left.path().ifPresent(path -> stateToRetain(path, left).ifPresent(stored -> retained.put(path, stored)));
+        Optional<EditState> back = key.map(retained::remove);
+        state.set(back.orElseGet(() -> left.next(new Input.Selected(key))));
         key.ifPresent(this::read);
     }
 
     /** Sets the open keys. Their values are cached and shown immediately when they are selected again. */
     public void keepOpen(Collection<Key> paths) {
         open = Set.copyOf(paths);
-        aside.entrySet()
-                .removeIf(entry -> asideOf(entry.getKey(), entry.getValue()).isEmpty());
+        retained.entrySet()
+                .removeIf(entry -> stateToRetain(entry.getKey(), entry.getValue()).isEmpty());
     }
 
     /**
      * Returns the state to retain while another key is shown: always a draft, but a plain value only if its key is
      * open.
      */
-    private Optional<EditState> asideOf(Key key, EditState left) {
+    private Optional<EditState> stateToRetain(Key key, EditState left) {
         if (isDraft(left)) {
             return Optional.of(left);
         }
@@ -206,9 +206,9 @@ public final class EditorViewModel {
     /** Switches the source of displayed values. Drafts are still compared with, and saved to, the cluster. */
     public void readFrom(KeyAccess keys) {
         source = keys;
-        aside.values().removeIf(laidAside -> !isDraft(laidAside));
+        retained.values().removeIf(retainedState -> !isDraft(retainedState));
         if (state.get().typed().isEmpty()) {
-            state.set(EditState.initial().next(new Input.Chosen(state.get().path())));
+            state.set(EditState.initial().next(new Input.Selected(state.get().path())));
         }
         reload();
     }
@@ -220,19 +220,19 @@ public final class EditorViewModel {
     /** Begins to edit the key that is shown, unless its draft is elsewhere or there are too many drafts. */
     public void edit() {
         if (isElsewhere()) {
-            handleShown(new Input.Hold(EditState.Remark.DRAFT_ELSEWHERE));
-        } else if (DraftLimits.DEFAULTS.haveRoom(drafts.get().values())) {
+            handleShown(new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE));
+        } else if (DraftLimits.DEFAULTS.hasCapacity(drafts.get().values())) {
             handleShown(new Input.Begin());
         } else {
-            handleShown(new Input.Hold(EditState.Remark.TOO_MANY_DRAFTS));
+            handleShown(new Input.Hold(EditState.ViewNote.TOO_MANY_DRAFTS));
         }
     }
 
     /** Updates the draft. The first edit is rejected if another page has started a draft of the key in the meantime. */
     public void type(Bytes draft) {
-        boolean isBegun = draftKeys().stream().anyMatch(this::isShown);
+        boolean hasShownDraft = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
-                isElsewhere() && !isBegun ? new Input.Hold(EditState.Remark.DRAFT_ELSEWHERE) : new Input.Typed(draft));
+                isElsewhere() && !hasShownDraft ? new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE) : new Input.Typed(draft));
     }
 
     private boolean isElsewhere() {
@@ -274,8 +274,8 @@ public final class EditorViewModel {
     }
 
     /** Recreates a removed key from the draft. */
-    public void createAgain() {
-        write(new Input.CreateAgain());
+    public void recreate() {
+        write(new Input.Recreate());
     }
 
     /** Applies the input and sends the resulting save, unless one is already in flight. */
@@ -332,7 +332,7 @@ public final class EditorViewModel {
 
     private void accept(Event event) {
         KeyNode node = event.node();
-        Set<Key> watched = new HashSet<>(aside.keySet());
+        Set<Key> watched = new HashSet<>(retained.keySet());
         state.get().path().ifPresent(watched::add);
         for (Key key : watched) {
             if (!concerns(event, key)) {
@@ -382,7 +382,7 @@ public final class EditorViewModel {
         var _ = background.request(
                 () -> hasDraft ? access.read(key.own()) : from.read(key),
                 lookup -> done.accept(
-                        lookup.node().map(node -> found(node.at(key))).orElseGet(() -> new Input.NotThere(key))),
+                        lookup.node().map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
                 failure -> done.accept(new Input.NotRead(key, failure)));
     }
 
@@ -395,7 +395,7 @@ public final class EditorViewModel {
             restoredKeys.remove(key);
         }
         handle(key, written);
-        EditState next = isShown(key) ? state.get() : aside.get(key);
+        EditState next = isShown(key) ? state.get() : retained.get(key);
         if (next instanceof EditState.Comparing || next instanceof EditState.Resolving) {
             read(key);
         }
@@ -405,7 +405,7 @@ public final class EditorViewModel {
     private Ttl remaining(KeyNode base) {
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))
-                .flatMap(left -> Ttl.of(left.compareTo(SHORTEST_TTL) < 0 ? SHORTEST_TTL : left)
+                .flatMap(left -> Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left)
                         .time()));
     }
 
@@ -413,10 +413,10 @@ public final class EditorViewModel {
     private void handle(Key key, Input input) {
         if (isShown(key)) {
             handleShown(input);
-        } else if (aside.containsKey(key)) {
-            aside.computeIfPresent(
-                    key, (_, laidAside) -> asideOf(key, laidAside.next(input)).orElse(null));
-            noteDrafts();
+        } else if (retained.containsKey(key)) {
+            retained.computeIfPresent(
+                    key, (_, retainedState) -> stateToRetain(key, retainedState.next(input)).orElse(null));
+            publishDrafts();
         }
     }
 

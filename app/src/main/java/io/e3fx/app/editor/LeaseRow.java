@@ -23,7 +23,7 @@ import javafx.scene.control.Hyperlink;
 final class LeaseRow extends PropertyLine {
 
     private static final Duration INTERVAL = Duration.ofSeconds(3);
-    private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
 
     private final ClusterLeases leases;
     private final Latest reading;
@@ -76,23 +76,23 @@ final class LeaseRow extends PropertyLine {
     /** Polls the lease if a poll is due. */
     void tick() {
         if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
-            Key asked = key.get().key();
-            earliest = clock.instant().plus(SHORTEST_INTERVAL);
+            Key requested = key.get().key();
+            earliest = clock.instant().plus(MIN_INTERVAL);
             next = Instant.MAX;
-            reading.run(() -> leases.ofKey(asked), answer -> {
-                next = clock.instant().plus(answer.map(this::interval).orElse(INTERVAL));
-                found(answer);
-                answer.ifPresent(read);
+            reading.run(() -> leases.ofKey(requested), response -> {
+                next = clock.instant().plus(response.map(this::interval).orElse(INTERVAL));
+                found(response);
+                response.ifPresent(read);
             });
         }
     }
 
     /** Polls a short lease more often, so that it does not appear to expire while it is being renewed. */
-    private Duration interval(Lease answer) {
-        Duration half = Duration.between(clock.instant(), answer.expiration()).dividedBy(2);
+    private Duration interval(Lease response) {
+        Duration half = Duration.between(clock.instant(), response.expiration()).dividedBy(2);
         return half.compareTo(INTERVAL) > 0
                 ? INTERVAL
-                : half.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : half;
+                : half.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : half;
     }
 
     private void found(Optional<Lease> newLease) {

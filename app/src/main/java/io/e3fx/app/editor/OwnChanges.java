@@ -13,7 +13,7 @@ public interface OwnChanges {
      *
      * @param key the key, which may have been removed along with a parent directory
      */
-    Optional<String> way(Key key, long modRevision);
+    Optional<String> changeSource(Key key, long modRevision);
 
     /** Changes whenever another change is recorded. */
     ObservableValue<?> known();

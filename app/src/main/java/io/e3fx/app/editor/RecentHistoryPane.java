@@ -35,7 +35,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private final Latest reading;
     private final Texts texts;
     private final VBox rows = new VBox();
-    private final Label remark = Nodes.paragraph("", "remark");
+    private final Label note = Nodes.paragraph("", "remark");
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private final Subscription following;
     private Optional<RecentVersions> shown = Optional.empty();
@@ -54,7 +54,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         Button all = Nodes.button(Icon.HISTORY, texts.get("details.history.all"), showAll, Styles.SMALL);
         all.setId("full-history");
         getChildren()
-                .addAll(Nodes.label(texts.get("details.history"), "section-title", "later-section"), rows, remark, all);
+                .addAll(Nodes.label(texts.get("details.history"), "section-title", "later-section"), rows, note, all);
         following = isOnScreen.subscribe((_, _) -> read(QUIET_AFTER_SELECTION));
     }
 
@@ -83,13 +83,13 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private void show(RecentVersions recent) {
         shown = Optional.of(recent);
         rows.getChildren().setAll(recent.versions().stream().map(this::row).toList());
-        remark.setText(
+        note.setText(
                 switch (recent.end()) {
                     case CREATED, LIMIT, PENDING -> "";
                     case COMPACTED -> texts.get("details.history.compacted");
                     case FAILED -> texts.get("details.history.failed");
                 });
-        Nodes.show(remark, !remark.getText().isEmpty());
+        Nodes.show(note, !note.getText().isEmpty());
     }
 
     private Node row(KeyNode version) {

@@ -7,10 +7,10 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
@@ -50,7 +50,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     private final TtlViewModel model;
     private final Texts texts;
-    private final ProblemTexts sentences;
+    private final FailureMessages failureMessages;
     private final InstantSource clock;
     private final Label timeLeft = Nodes.label("", "property-value");
     private final Label expires = Nodes.label("", "property-value");
@@ -66,13 +66,13 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<LeaseRow> leaseRow = Optional.empty();
     private Optional<Instant> end = Optional.empty();
-    private Duration wholeTime = Duration.ZERO;
+    private Duration totalTtl = Duration.ZERO;
     private boolean isStored;
 
-    public TtlPane(TtlViewModel model, Texts texts, ProblemTexts sentences, InstantSource clock, Scheduler scheduler) {
+    public TtlPane(TtlViewModel model, Texts texts, FailureMessages failureMessages, InstantSource clock, Scheduler scheduler) {
         this.model = model;
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         this.clock = clock;
         getStyleClass().add("ttl-pane");
         timeLeft.setId("ttl");
@@ -124,7 +124,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
                         remove,
                         quiet,
                         problem);
-        Ticking ticking = new Ticking(scheduler, TICK, this::tick);
+        Ticker ticking = new Ticker(scheduler, TICK, this::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(model.outcomeProperty().subscribe(this::showOutcome));
@@ -176,7 +176,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
         }
         Nodes.show(remove, node.expires());
         if (isNewTime) {
-            wholeTime = node.expiration()
+            totalTtl = node.expiration()
                     .map(time -> Duration.between(clock.instant(), time))
                     .orElse(Duration.ZERO);
             showEnd(node.expiration());
@@ -197,7 +197,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     private void renewed(Lease lease) {
-        wholeTime = lease.granted();
+        totalTtl = lease.granted();
         model.renewed(lease.expiration());
         showEnd(Optional.of(lease.expiration()));
     }
@@ -220,21 +220,21 @@ public final class TtlPane extends VBox implements AutoCloseable {
         timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
                 .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
         left.ifPresent(time -> timeBar.setProgress(
-                wholeTime.toMillis() <= 0 ? 0 : Math.max(0, (double) time.toMillis() / wholeTime.toMillis())));
+                totalTtl.toMillis() <= 0 ? 0 : Math.max(0, (double) time.toMillis() / totalTtl.toMillis())));
     }
 
     private void setTyped() {
         Optional<Long> lease = leaseRow.flatMap(_ -> Lease.id(typed.getText().strip()));
         if (lease.isPresent()) {
-            model.putOn(lease.get());
+            model.attachTo(lease.get());
             return;
         }
         TtlText.parse(typed.getText())
-                .ifPresentOrElse(time -> model.set(time, notice()), () -> say(texts.get("ttl.wrong")));
+                .ifPresentOrElse(time -> model.set(time, notice()), () -> showError(texts.get("ttl.wrong")));
     }
 
     private Notice notice() {
-        return quiet.isSelected() ? Notice.QUIET : Notice.TELL;
+        return quiet.isSelected() ? Notice.QUIET : Notice.NOTIFY;
     }
 
     private void showOutcome(Outcome outcome) {
@@ -242,26 +242,26 @@ public final class TtlPane extends VBox implements AutoCloseable {
         set.setDisable(isWaiting || typed.isDisable());
         remove.setDisable(set.isDisable());
         steps.setDisable(set.isDisable());
-        say(
+        showError(
                 switch (outcome) {
-                    case Outcome.Fine _, Outcome.Waiting _ -> "";
+                    case Outcome.Ok _, Outcome.Waiting _ -> "";
                     case Outcome.LostBytes _ -> texts.get("ttl.lost");
-                    case Outcome.Wrong wrong -> sentence(wrong);
+                    case Outcome.Failed wrong -> message(wrong);
                 });
     }
 
-    private String sentence(Outcome.Wrong wrong) {
+    private String message(Outcome.Failed wrong) {
         return switch (wrong.result()) {
             case WriteOutcome.Applied _ -> "";
             case WriteOutcome.Conflict _ ->
                 wrong.conflictText().map(text -> text.in(texts)).orElseGet(() -> texts.get("ttl.conflict"));
-            case WriteOutcome.Rejected(EtcdException why) -> sentences.apply(why);
-            case WriteOutcome.Unknown(EtcdException why) -> sentences.apply(why);
+            case WriteOutcome.Rejected(EtcdException reason) -> failureMessages.apply(reason);
+            case WriteOutcome.Unknown(EtcdException reason) -> failureMessages.apply(reason);
         };
     }
 
-    private void say(String sentence) {
-        problem.setText(sentence);
-        Nodes.show(problem, !sentence.isEmpty());
+    private void showError(String message) {
+        problem.setText(message);
+        Nodes.show(problem, !message.isEmpty());
     }
 }

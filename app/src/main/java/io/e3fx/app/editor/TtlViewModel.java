@@ -21,7 +21,7 @@ public final class TtlViewModel {
 
     /** Whether watchers are notified of a TTL change. */
     public enum Notice {
-        TELL,
+        NOTIFY,
         /** {@code refresh=true}: the value is not resent and watchers are not notified. */
         QUIET
     }
@@ -29,12 +29,12 @@ public final class TtlViewModel {
     /** The outcome of the last change. Immutable. */
     public sealed interface Outcome {
         /** No change was requested, or it succeeded. */
-        record Fine() implements Outcome {}
+        record Ok() implements Outcome {}
 
         record Waiting() implements Outcome {}
 
         /** The change failed, or its outcome is unknown. */
-        record Wrong(WriteOutcome result, Optional<ConflictText> conflictText) implements Outcome {}
+        record Failed(WriteOutcome result, Optional<ConflictText> conflictText) implements Outcome {}
 
         /** The change was not sent because it would have corrupted binary data. */
         record LostBytes() implements Outcome {}
@@ -43,29 +43,29 @@ public final class TtlViewModel {
     private final KeyAccess access;
     private final Background background;
     private final InstantSource clock;
-    private final Runnable readAgain;
+    private final Runnable reload;
     private final BiConsumer<Key, Runnable> confirmDetach;
-    private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Fine());
+    private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Ok());
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
 
     /**
      * Creates a model with no key.
      *
-     * @param readAgain reloads the displayed key after an unsuccessful change
+     * @param reload reloads the displayed key after an unsuccessful change
      * @param confirmDetach runs a change once the user has agreed to detach the key from its lease
      */
     public TtlViewModel(
             KeyAccess access,
             Background background,
             InstantSource clock,
-            Runnable readAgain,
+            Runnable reload,
             BiConsumer<Key, Runnable> confirmDetach) {
         this.confirmDetach = confirmDetach;
         this.access = access;
         this.background = background;
         this.clock = clock;
-        this.readAgain = readAgain;
+        this.reload = reload;
     }
 
     public ReadOnlyObjectProperty<Outcome> outcomeProperty() {
@@ -80,7 +80,7 @@ public final class TtlViewModel {
         }
         shown = Optional.of(node);
         if (isOther) {
-            outcome.set(new Outcome.Fine());
+            outcome.set(new Outcome.Ok());
         }
     }
 
@@ -103,8 +103,8 @@ public final class TtlViewModel {
     }
 
     /** Attaches the key to an existing lease. */
-    public void putOn(long lease) {
-        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(TtlRequests.putOn(lease, node)));
+    public void attachTo(long lease) {
+        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(TtlRequests.attachTo(lease, node)));
     }
 
     /** Adds to the remaining TTL; does nothing to a permanent key. */
@@ -148,8 +148,8 @@ public final class TtlViewModel {
         outcome.set(new Outcome.Waiting());
         background.run(() -> write(write), result -> {
             outcome.set(result);
-            if (result instanceof Outcome.Wrong) {
-                readAgain.run();
+            if (result instanceof Outcome.Failed) {
+                reload.run();
             }
         });
     }
@@ -157,7 +157,7 @@ public final class TtlViewModel {
     private Outcome write(Write write) {
         WriteOutcome result = access.write(write);
         return result instanceof WriteOutcome.Applied
-                ? new Outcome.Fine()
-                : new Outcome.Wrong(result, ConflictText.of(access, write.guard(), result));
+                ? new Outcome.Ok()
+                : new Outcome.Failed(result, ConflictText.of(access, write.guard(), result));
     }
 }

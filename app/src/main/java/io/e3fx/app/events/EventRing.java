@@ -16,10 +16,10 @@ import java.util.TreeMap;
 final class EventRing {
 
     /** About as many events as a user would scroll through. */
-    static final int MOST = 1_000;
+    static final int MAX_EVENTS = 1_000;
 
     /** The limit on the total size of all values; negligible on a desktop machine. */
-    static final long MOST_CHARACTERS = 8L << 20;
+    static final long MAX_CHARACTERS = 8L << 20;
 
     private record Id(long modRevision, Bytes key) {
         static Id of(Event event) {
@@ -27,19 +27,19 @@ final class EventRing {
         }
     }
 
-    private final Watch place;
+    private final Watch watch;
     private final NavigableMap<Id, SeenEvent> events =
             new TreeMap<>(Comparator.comparingLong(Id::modRevision).thenComparing(Id::key));
     private long characters;
-    private boolean isCut;
+    private boolean isTruncated;
 
-    EventRing(Watch place) {
-        this.place = place;
+    EventRing(Watch watch) {
+        this.watch = watch;
     }
 
     /** Adds an event, or returns false if it is out of scope. A duplicate preserves the time when it was first seen. */
     boolean add(SeenEvent seen) {
-        if (!isOf(place, seen.event())) {
+        if (!isInScope(watch, seen.event())) {
             return false;
         }
         Id id = Id.of(seen.event());
@@ -48,9 +48,9 @@ final class EventRing {
             events.put(id, seen);
             characters += characters(seen) - (known == null ? 0 : characters(known));
         }
-        while (events.size() > MOST || (characters > MOST_CHARACTERS && events.size() > 1)) {
+        while (events.size() > MAX_EVENTS || (characters > MAX_CHARACTERS && events.size() > 1)) {
             characters -= characters(events.pollFirstEntry().getValue());
-            isCut = true;
+            isTruncated = true;
         }
         return true;
     }
@@ -74,23 +74,23 @@ final class EventRing {
     }
 
     /** Whether older events were evicted. */
-    boolean isCut() {
-        return isCut;
+    boolean isTruncated() {
+        return isTruncated;
     }
 
     /**
      * Whether the event is in the watch's scope. That includes the removal of a parent directory, which produces no
      * events for its contents.
      */
-    static boolean isOf(Watch place, Event event) {
+    static boolean isInScope(Watch watch, Event event) {
         Key key = event.node().key();
-        boolean isInPlace = place.scope() == Watch.Scope.KEY
-                ? key.bytes().equals(place.key().bytes())
-                : key.isAtOrBelow(place.key());
+        boolean isInPlace = watch.scope() == Watch.Scope.KEY
+                ? key.bytes().equals(watch.key().bytes())
+                : key.isAtOrBelow(watch.key());
         return isInPlace
                 || (event.node().isDirectory()
                         && event.action().isRemoval()
-                        && place.key().isAtOrBelow(key));
+                        && watch.key().isAtOrBelow(key));
     }
 
     private static long characters(SeenEvent seen) {

@@ -59,22 +59,22 @@ public final class EventsTool implements EventsView.Actions, Tool {
                 cluster.keys().top(), cluster.session().past(), context.background(), context.clock());
         // Deferred to the next pulse, so that a burst of changes does not update the tree and the list in one long
         // stall.
-        cluster.onFeeds(updates -> context.background().mailbox().post(() -> model.accept(updates)));
+        cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
         view = new EventsView(
                 model,
                 context.texts(),
-                context.sentences(),
+                context.failureMessages(),
                 this,
                 new ComparisonView(context.background(), context.texts()));
         watched = new WatchedKeysViewModel(
-                marked, this::isOfWindow, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
-        cluster.onFeeds(watched::accept);
+                marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
+        cluster.onWatchUpdates(watched::accept);
         // A write's response may arrive after its watch event.
         subscriptions.add(changes.journalProperty().subscribe(_ -> {
             view.refresh();
-            watched.tell();
+            watched.publish();
         }));
-        subscriptions.add(watched.unseenProperty().subscribe(this::tell));
+        subscriptions.add(watched.unseenProperty().subscribe(this::notifyUser));
         subscriptions.add(marked.pathsProperty().subscribe(_ -> view.refresh()));
     }
 
@@ -83,7 +83,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
         panes.add(ID, page.text("events.title"), Icon.LIVE, view);
         openPane = () -> panes.open(ID);
         commands.on(OPEN, () -> {
-                    followChosen();
+                    followSelected();
                     openPane.run();
                     view.focus();
                 })
@@ -93,19 +93,19 @@ public final class EventsTool implements EventsView.Actions, Tool {
                         () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
     }
 
-    private void tell(List<SeenEvent> unseen) {
+    private void notifyUser(List<SeenEvent> unseen) {
         page.host()
                 .notice(
                         cluster,
                         unseen.stream()
                                 .findFirst()
                                 .map(newest -> new Notice(
-                                        sentence(newest, unseen.size()), () -> open(newest.event()), watched::forget)));
+                                        message(newest, unseen.size()), () -> open(newest.event()), watched::markAllSeen)));
     }
 
-    private String sentence(SeenEvent newest, int count) {
+    private String message(SeenEvent newest, int count) {
         Key key = newest.event().node().key();
-        String value = TreeEntry.of(newest.event().node()).glance();
+        String value = TreeEntry.of(newest.event().node()).valuePreview();
         String one = newest.kind() == SeenEvent.Kind.CHANGED && !value.isEmpty()
                 ? page.text("watched.value", key, value)
                 : page.text("watched." + newest.kind(), key);
@@ -117,7 +117,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
 
     /** Lists the events of the watched path and shows the diff of the newest one. */
     private void open(Event newest) {
-        watched.mark(newest).ifPresent(this::follow);
+        watched.watchedPath(newest).ifPresent(this::follow);
         openPane.run();
         view.showNewest();
     }
@@ -128,7 +128,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     }
 
     @Override
-    public void followChosen() {
+    public void followSelected() {
         follow(cluster.keys().selectedProperty().get().orElse(cluster.keys().top()));
     }
 
@@ -148,14 +148,14 @@ public final class EventsTool implements EventsView.Actions, Tool {
         } else if (marked.toggle(path)) {
             page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));
         } else {
-            page.host().warn(page.text("watched.most", MarkedKeys.MOST));
+            page.host().warn(page.text("watched.most", MarkedKeys.MAX_MARKS));
         }
     }
 
     /**
      * Whether this app caused the event, on this page or on another with the same keys (as another user, for example).
      */
-    private boolean isOfWindow(Event event) {
+    private boolean isFromThisApp(Event event) {
         return isOwn(event)
                 || page.host().clusters().stream()
                         .filter(other -> other.session().hasSameKeys(cluster.session()))

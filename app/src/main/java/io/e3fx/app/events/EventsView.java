@@ -9,7 +9,7 @@ import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.TreeEntry;
 import io.e3fx.app.page.CoverageTexts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.client.Bytes;
@@ -48,7 +48,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         void open(Key path);
 
         /** Lists the events of the key or directory that is selected on the page. */
-        void followChosen();
+        void followSelected();
 
         /** Whether the user is notified of other clients' changes at or below this path. */
         boolean isWatched(Key path);
@@ -61,13 +61,13 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     }
 
     /** Keeps the column headers fully visible in a small window. */
-    private static final double LEAST_WIDTH = 100;
+    private static final double MIN_WIDTH = 100;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private final Texts texts;
-    private final ProblemTexts sentences;
+    private final FailureMessages failureMessages;
     private final Actions actions;
     private final TableView<SeenEvent> table = new TableView<>();
     private final Label place = Nodes.label("", "section-title");
@@ -86,9 +86,9 @@ public final class EventsView extends BorderPane implements AutoCloseable {
      * @param comparison shows an event's diff; closed with this view
      */
     public EventsView(
-            EventsViewModel model, Texts texts, ProblemTexts sentences, Actions actions, ComparisonView comparison) {
+            EventsViewModel model, Texts texts, FailureMessages failureMessages, Actions actions, ComparisonView comparison) {
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         this.actions = actions;
         this.comparison = comparison;
         getStyleClass().add("events");
@@ -106,7 +106,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         subscriptions.add(
                 sceneProperty().subscribe(scene -> model.watchedProperty().set(scene != null)));
         subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected()));
     }
 
     public void focus() {
@@ -144,9 +144,9 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         pause.setMinWidth(ToggleButton.USE_PREF_SIZE);
         pause.getStyleClass().add(Styles.SMALL);
         pause.selectedProperty().bindBidirectional(model.pausedProperty());
-        var chosen = Nodes.button(Icon.KEY, texts.get("events.chosen"), actions::followChosen, Styles.SMALL);
-        chosen.setId("events-chosen");
-        chosen.setMinWidth(ToggleButton.USE_PREF_SIZE);
+        var selected = Nodes.button(Icon.KEY, texts.get("events.chosen"), actions::followSelected, Styles.SMALL);
+        selected.setId("events-chosen");
+        selected.setMinWidth(ToggleButton.USE_PREF_SIZE);
         watch.setText(texts.get("events.watch"));
         watch.setGraphic(Icon.BELL.view());
         watch.setId("events-watch");
@@ -154,7 +154,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         watch.setMinWidth(ToggleButton.USE_PREF_SIZE);
         watch.getStyleClass().add(Styles.SMALL);
         watch.setOnAction(_ -> actions.mark(followed));
-        HBox bar = new HBox(place, Nodes.spacer(), watch, pause, chosen);
+        HBox bar = new HBox(place, Nodes.spacer(), watch, pause, selected);
         bar.setAlignment(Pos.CENTER_LEFT);
         bar.getStyleClass().add("tool-head");
         return bar;
@@ -168,7 +168,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         further.getStyleClass().add(Styles.SMALL);
         further.setOnAction(_ -> {
             focus();
-            model.lookFurther();
+            model.searchFurther();
         });
         footer.setAlignment(Pos.CENTER_LEFT);
         footer.getStyleClass().add("tool-head");
@@ -195,14 +195,14 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         table.getColumns().add(column("own", 110, seen -> actions.isOwn(seen.event()) ? texts.get("events.own") : ""));
         table.getColumns()
                 .add(column(
-                        "value", 220, seen -> TreeEntry.of(seen.event().node()).glance()));
+                        "value", 220, seen -> TreeEntry.of(seen.event().node()).valuePreview()));
         EmptyState empty = new EmptyState();
-        empty.say(Icon.LIVE, texts.get("events.none.title"), texts.get("events.none.sentence"));
+        empty.display(Icon.LIVE, texts.get("events.none.title"), texts.get("events.none.sentence"));
         table.setPlaceholder(empty);
         table.setRowFactory(_ -> row());
         table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER) {
-                chosen().ifPresent(this::open);
+                selected().ifPresent(this::open);
                 press.consume();
             }
         });
@@ -220,7 +220,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
 
     private TableColumn<SeenEvent, String> column(String name, double width, Function<SeenEvent, String> text) {
         TableColumn<SeenEvent, String> column = Columns.text(texts.get("events.column." + name), width, text);
-        column.setMinWidth(Math.min(width, LEAST_WIDTH));
+        column.setMinWidth(Math.min(width, MIN_WIDTH));
         return column;
     }
 
@@ -228,7 +228,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         actions.open(seen.event().node().key());
     }
 
-    private Optional<SeenEvent> chosen() {
+    private Optional<SeenEvent> selected() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
@@ -239,30 +239,30 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         String path = followed.toString();
         place.setText(texts.get(
                 state.place().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
-        past.setText(state.isCut() ? texts.get("events.cut", EventRing.MOST) : text(state.past()));
+        past.setText(state.isTruncated() ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past()));
         Nodes.show(footer, !past.getText().isEmpty());
         if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
             further.setText(CoverageTexts.action(coverage, texts));
-            Nodes.show(further, !state.isCut() && !coverage.isExhaustive());
+            Nodes.show(further, !state.isTruncated() && !coverage.isExhaustive());
         } else {
             Nodes.show(further, false);
         }
-        Optional<SeenEvent> before = chosen();
+        Optional<SeenEvent> before = selected();
         table.getItems().setAll(state.events());
         before.ifPresent(table.getSelectionModel()::select);
     }
 
     private String text(EventsViewModel.Past known) {
         return switch (known) {
-            case EventsViewModel.Past.Untold(var since) -> texts.get("events.since", TIME.format(since));
+            case EventsViewModel.Past.Unavailable(var since) -> texts.get("events.since", TIME.format(since));
             case EventsViewModel.Past.Reading _ -> texts.get("past.reading");
-            case EventsViewModel.Past.Read(var coverage) -> CoverageTexts.sentence(coverage, texts);
-            case EventsViewModel.Past.Failed(var problem) -> sentences.apply(problem);
+            case EventsViewModel.Past.Read(var coverage) -> CoverageTexts.message(coverage, texts);
+            case EventsViewModel.Past.Failed(var problem) -> failureMessages.apply(problem);
         };
     }
 
-    private void showChosen() {
-        Optional<Event> event = chosen().map(SeenEvent::event);
+    private void showSelected() {
+        Optional<Event> event = selected().map(SeenEvent::event);
         Optional<Bytes> before = event.flatMap(Event::prevNode).flatMap(KeyNode::value);
         Optional<Bytes> after = event.map(Event::node).flatMap(KeyNode::value);
         boolean hasValue = before.isPresent() || after.isPresent();

@@ -27,7 +27,7 @@ public final class EventsViewModel {
     /** The state of the history from before the watch started. Immutable. */
     public sealed interface Past {
         /** The API provides no history. The list is complete from {@code seenSince} on. */
-        record Untold(Instant seenSince) implements Past {}
+        record Unavailable(Instant seenSince) implements Past {}
 
         record Reading() implements Past {}
 
@@ -42,9 +42,9 @@ public final class EventsViewModel {
      *
      * @param place the key or subtree that they belong to
      * @param events newest first
-     * @param isCut whether older events were dropped because there were too many
+     * @param isTruncated whether older events were dropped because there were too many
      */
-    public record State(Watch place, List<SeenEvent> events, boolean isCut, Past past) {}
+    public record State(Watch place, List<SeenEvent> events, boolean isTruncated, Past past) {}
 
     private final Optional<PastKeys> history;
     private final InstantSource clock;
@@ -60,7 +60,7 @@ public final class EventsViewModel {
     private boolean isPastWanted = true;
 
     /** Initially the list's capacity, because at the root every revision yields an event. */
-    private long maxRevisions = EventRing.MOST;
+    private long maxRevisions = EventRing.MAX_EVENTS;
 
     /**
      * Starts collecting all events.
@@ -76,10 +76,10 @@ public final class EventsViewModel {
         all = new EventRing(place);
         listed = new EventRing(place);
         seenSince = clock.instant();
-        past = new Past.Untold(seenSince);
+        past = new Past.Unavailable(seenSince);
         state = new ReadOnlyObjectWrapper<>(new State(place, List.of(), false, past));
         paused.subscribe(_ -> show());
-        watched.subscribe(_ -> look());
+        watched.subscribe(_ -> refresh());
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -101,47 +101,47 @@ public final class EventsViewModel {
         place = next;
         listed = new EventRing(next);
         all.newestFirst().reversed().forEach(listed::add);
-        past = new Past.Untold(all.isCut() ? oldestSeen() : seenSince);
-        maxRevisions = EventRing.MOST;
+        past = new Past.Unavailable(all.isTruncated() ? oldestSeen() : seenSince);
+        maxRevisions = EventRing.MAX_EVENTS;
         isPastWanted = true;
         paused.set(false);
-        look();
+        refresh();
     }
 
     /** Reads the history again, over more revisions. */
-    public void lookFurther() {
+    public void searchFurther() {
         maxRevisions = KeyHistory.further(maxRevisions);
         isPastWanted = true;
         paused.set(false);
-        look();
+        refresh();
     }
 
     /** Applies watch updates. */
     public void accept(List<WatchUpdate> updates) {
         Instant now = clock.instant();
-        boolean isOther = false;
+        boolean isChanged = false;
         for (WatchUpdate update : updates) {
             switch (update) {
-                case WatchUpdate.Changed(Event event) -> isOther |= add(event, now);
+                case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
                 case WatchUpdate.Reload _ -> {
                     // A long search is never repeated without the user's request.
-                    maxRevisions = EventRing.MOST;
+                    maxRevisions = EventRing.MAX_EVENTS;
                     seenSince = now;
-                    past = new Past.Untold(now);
+                    past = new Past.Unavailable(now);
                     isPastWanted = true;
-                    isOther = true;
+                    isChanged = true;
                 }
                 case WatchUpdate.Live _
                 when past instanceof Past.Failed -> {
-                    maxRevisions = EventRing.MOST;
+                    maxRevisions = EventRing.MAX_EVENTS;
                     isPastWanted = true;
-                    isOther = true;
+                    isChanged = true;
                 }
                 case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
             }
         }
-        if (isOther) {
-            look();
+        if (isChanged) {
+            refresh();
         }
     }
 
@@ -151,7 +151,7 @@ public final class EventsViewModel {
     }
 
     private boolean add(Event event, Instant now) {
-        if (!SeenEvent.isOfCluster(event)) {
+        if (!SeenEvent.isFromCluster(event)) {
             return false;
         }
         SeenEvent seen = new SeenEvent(event, Optional.of(now));
@@ -164,7 +164,7 @@ public final class EventsViewModel {
     }
 
     /** Reads the history, which may be long, only while the view is visible. */
-    private void look() {
+    private void refresh() {
         if (!watched.get() && past instanceof Past.Reading) {
             reading.cancel();
             isPastWanted = true;
@@ -175,7 +175,7 @@ public final class EventsViewModel {
             PastKeys keys = history.get();
             Watch wanted = place;
             long revisions = maxRevisions;
-            reading.request(() -> keys.changes(wanted, revisions), this::take, failure -> {
+            reading.request(() -> keys.changes(wanted, revisions), this::applyHistory, failure -> {
                 past = new Past.Failed(failure);
                 show();
             });
@@ -183,7 +183,7 @@ public final class EventsViewModel {
         show();
     }
 
-    private void take(PastKeys.Changes found) {
+    private void applyHistory(PastKeys.Changes found) {
         listed.addPast(found.changes());
         past = new Past.Read(found.coverage());
         show();
@@ -191,7 +191,7 @@ public final class EventsViewModel {
 
     private void show() {
         if (watched.get() && !paused.get()) {
-            state.set(new State(place, listed.newestFirst(), listed.isCut(), past));
+            state.set(new State(place, listed.newestFirst(), listed.isTruncated(), past));
         }
     }
 }

@@ -32,7 +32,7 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
      * Whether the event comes from the cluster. The v3 API has no directories, so the client synthesizes events when
      * one appears, disappears or is replaced by a key.
      */
-    static boolean isOfCluster(Event event) {
+    static boolean isFromCluster(Event event) {
         return event.node().isDirectory()
                 ? event.node().createRevision() > 0
                 : event.action().isRemoval()

@@ -54,7 +54,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** The unseen events, newest first; at most {@link EventRing#MOST}. */
+    /** The unseen events, newest first; at most {@link EventRing#MAX_EVENTS}. */
     ReadOnlyObjectProperty<List<SeenEvent>> unseenProperty() {
         return unseen.getReadOnlyProperty();
     }
@@ -64,20 +64,20 @@ final class WatchedKeysViewModel implements AutoCloseable {
         if (marked.pathsProperty().get().isEmpty()) {
             return;
         }
-        boolean isOne = false;
+        boolean isAdded = false;
         for (WatchUpdate update : updates) {
             if (update instanceof WatchUpdate.Changed(Event event)
-                    && SeenEvent.isOfCluster(event)
-                    && mark(event).isPresent()) {
-                isOne |= events.add(new SeenEvent(event, Optional.of(clock.instant())));
+                    && SeenEvent.isFromCluster(event)
+                    && watchedPath(event).isPresent()) {
+                isAdded |= events.add(new SeenEvent(event, Optional.of(clock.instant())));
             }
         }
-        if (isOne) {
-            tellLater();
+        if (isAdded) {
+            publishLater();
         }
     }
 
-    private void tellLater() {
+    private void publishLater() {
         if (!isWaiting) {
             isWaiting = true;
             waiting = background.runInterruptibly(
@@ -87,20 +87,20 @@ final class WatchedKeysViewModel implements AutoCloseable {
                     },
                     _ -> {
                         isWaiting = false;
-                        tell();
+                        publish();
                     });
         }
     }
 
     /** Returns the watched path that covers the event. */
-    Optional<Key> mark(Event event) {
+    Optional<Key> watchedPath(Event event) {
         return marked.pathsProperty().get().stream()
-                .filter(path -> EventRing.isOf(Watch.subtree(path), event))
+                .filter(path -> EventRing.isInScope(Watch.subtree(path), event))
                 .findFirst();
     }
 
     /** Drops this app's own changes, and publishes the remaining events that are older than the notification delay. */
-    void tell() {
+    void publish() {
         Instant last = clock.instant().minus(pause);
         List<SeenEvent> others = events.newestFirst().stream()
                 .filter(seen -> !isOwn.test(seen.event()))
@@ -111,12 +111,12 @@ final class WatchedKeysViewModel implements AutoCloseable {
                 .filter(seen -> seen.seenAt().filter(last::isBefore).isEmpty())
                 .toList());
         if (unseen.get().size() < others.size()) {
-            tellLater();
+            publishLater();
         }
     }
 
     /** Marks all events as seen. */
-    void forget() {
+    void markAllSeen() {
         events = newRing();
         unseen.set(List.of());
     }

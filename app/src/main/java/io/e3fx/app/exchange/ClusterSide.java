@@ -5,7 +5,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Planner.Scope;
@@ -44,7 +44,7 @@ final class ClusterSide implements ComparisonSide {
                 .findFirst()
                 .orElse(here));
         directory.setId("compare-directory");
-        directory.setText(here.chosenDirectory().toString());
+        directory.setText(here.selectedDirectory().toString());
     }
 
     @Override
@@ -79,7 +79,7 @@ final class ClusterSide implements ComparisonSide {
         return "compare.with";
     }
 
-    private static ClusterAccess access(ShownCluster cluster) {
+    private static ConnectionSettings access(ShownCluster cluster) {
         return cluster.session().access();
     }
 

@@ -38,7 +38,7 @@ final class DifferencesDialog extends RequestDialog {
     private final BiConsumer<String, Plan> start;
     private final TextField directory = new TextField();
     private final CheckBox both = new CheckBox();
-    private final Label warnings = sentence("");
+    private final Label warnings = message("");
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
@@ -64,7 +64,7 @@ final class DifferencesDialog extends RequestDialog {
         ComparisonView comparison = new ComparisonView(context.background(), texts);
         DifferencesView view = new DifferencesView(model, texts, comparison);
         directory.setId("differences-directory");
-        directory.setText(page.cluster().chosenDirectory().toString());
+        directory.setText(page.cluster().selectedDirectory().toString());
         both.setId("differences-both");
         both.setText(texts.get("differences.both"));
         both.setSelected(scope == Scope.BOTH);
@@ -83,9 +83,9 @@ final class DifferencesDialog extends RequestDialog {
         if (isReadOnly) {
             view.hideSelection();
         }
-        side.onChange(model::forget);
-        directory.textProperty().subscribe((_, _) -> model.forget());
-        both.selectedProperty().subscribe((_, _) -> model.forget());
+        side.onChange(model::reset);
+        directory.textProperty().subscribe((_, _) -> model.reset());
+        both.selectedProperty().subscribe((_, _) -> model.reset());
         subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
         subscriptions.add(model.selectedProperty().subscribe(_ -> showAction()));
         subscriptions.add(comparison.managedProperty().subscribe(_ -> fit()));
@@ -115,7 +115,7 @@ final class DifferencesDialog extends RequestDialog {
         }
         Optional<Callable<Differences>> reading =
                 side.reading(planner, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
-        reading.ifPresentOrElse(model::look, () -> refuse(texts.get(side.name() + ".missing")));
+        reading.ifPresentOrElse(model::compare, () -> showError(texts.get(side.name() + ".missing")));
     }
 
     private void show(State state) {
@@ -126,7 +126,7 @@ final class DifferencesDialog extends RequestDialog {
                 plan.map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
                         .orElse(""));
         Nodes.show(warnings, !warnings.getText().isEmpty());
-        refuse(reason(state));
+        showError(reason(state));
         showAction();
     }
 
@@ -144,7 +144,7 @@ final class DifferencesDialog extends RequestDialog {
 
     private String reason(State state) {
         return switch (state) {
-            case State.InvalidFile(var failure) -> texts.get("file.fault." + failure.fault(), failure.facts());
+            case State.InvalidFile(var failure) -> texts.get("file.fault." + failure.fault(), failure.arguments());
             case State.Failed(var failure) -> PlanWarnings.failure(failure, context);
             case State.Nothing _, State.Reading _, State.Found _ -> "";
         };

@@ -60,11 +60,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         losses = new LossesView(texts);
         all.setId("differences-all");
         all.setText(texts.get("differences.all"));
-        all.setOnAction(_ -> model.chooseAll(all.isSelected()));
+        all.setOnAction(_ -> model.selectAll(all.isSelected()));
         buildTable();
         getChildren().addAll(summary, losses, all, table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected()));
     }
 
     @Override
@@ -91,11 +91,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         table.getColumns().add(column("key", 460, row -> row.difference().key().toString()));
         table.getColumns().add(column("here", 145, row -> here(row.difference())));
         table.getColumns()
-                .add(column("wanted", 145, row -> glance(row.difference().wanted())));
+                .add(column("wanted", 145, row -> preview(row.difference().wanted())));
         table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.SPACE) {
-                chosen().filter(row -> row.difference().kind().isPossible())
-                        .ifPresent(row -> row.chosen().set(!row.chosen().get()));
+                selected().filter(row -> row.difference().kind().isApplicable())
+                        .ifPresent(row -> row.included().set(!row.included().get()));
                 press.consume();
             }
         });
@@ -109,17 +109,17 @@ public final class DifferencesView extends VBox implements AutoCloseable {
 
     private String here(KeyDifference difference) {
         return difference
-                .obstacle()
+                .blocker()
                 .map(blocked -> ChangeTexts.blocked(blocked, texts))
-                .orElseGet(() -> glance(difference.here()));
+                .orElseGet(() -> preview(difference.here()));
     }
 
-    private String glance(Optional<KeyNode> node) {
+    private String preview(Optional<KeyNode> node) {
         return node.map(there -> {
                     Bytes bytes = there.value().orElse(Bytes.EMPTY);
                     String value = ByteKind.of(bytes) == ByteKind.TEXT
                                     || ByteKind.summary(bytes).isPresent()
-                            ? TreeEntry.glance(bytes)
+                            ? TreeEntry.valuePreview(bytes)
                             : texts.get("differences.bytes");
                     String ttl = there.ttl().map(Durations::text).orElseGet(() -> texts.get("details.lease"));
                     return there.expires() ? value + " (" + ttl + ")" : value;
@@ -127,7 +127,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 .orElse("");
     }
 
-    private Optional<Row> chosen() {
+    private Optional<Row> selected() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
@@ -142,8 +142,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             summary.setText(found.rows().isEmpty() ? texts.get("differences.none") : counts(found));
             losses.show(found.differences().losses());
             all.setSelected(found.rows().stream()
-                    .filter(row -> row.difference().kind().isPossible())
-                    .allMatch(row -> row.chosen().get()));
+                    .filter(row -> row.difference().kind().isApplicable())
+                    .allMatch(row -> row.included().get()));
             table.getItems().setAll(found.rows());
             double height = Math.clamp(found.rows().size() * ROW_HEIGHT + 44, 100, 240);
             table.setMinHeight(height);
@@ -176,8 +176,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                         .orElse(""));
     }
 
-    private void showChosen() {
-        Optional<KeyDifference> difference = chosen().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
+    private void showSelected() {
+        Optional<KeyDifference> difference = selected().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
         Nodes.show(comparison, difference.isPresent());
         difference.ifPresent(row -> comparison.show(
                 texts.get("differences.compare", row.key().toString()), value(row.here()), value(row.wanted())));
@@ -195,7 +195,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         @Override
         protected void updateItem(String text, boolean isEmpty) {
             super.updateItem(text, isEmpty);
-            shown.ifPresent(row -> box.selectedProperty().unbindBidirectional(row.chosen()));
+            shown.ifPresent(row -> box.selectedProperty().unbindBidirectional(row.included()));
             shown = isEmpty
                     ? Optional.empty()
                     : Optional.ofNullable(getTableRow().getItem());
@@ -204,8 +204,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             shown.ifPresent(row -> {
                 if (!isSelectable) {
                     setText(text);
-                } else if (row.difference().kind().isPossible()) {
-                    box.selectedProperty().bindBidirectional(row.chosen());
+                } else if (row.difference().kind().isApplicable()) {
+                    box.selectedProperty().bindBidirectional(row.included());
                     box.setText(text);
                     box.setFocusTraversable(false);
                     setGraphic(box);

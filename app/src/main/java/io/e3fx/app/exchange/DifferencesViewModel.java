@@ -2,7 +2,7 @@ package io.e3fx.app.exchange;
 
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Latest;
-import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -45,15 +45,15 @@ public final class DifferencesViewModel implements AutoCloseable {
         /** The source or the destination could not be read. */
         record Failed(EtcdException failure) implements State {}
 
-        record InvalidFile(UnfitFileException failure) implements State {}
+        record InvalidFile(InvalidFileException failure) implements State {}
     }
 
     /**
      * A row of the table.
      *
-     * @param chosen whether to apply the difference
+     * @param included whether to apply the difference
      */
-    public record Row(KeyDifference difference, BooleanProperty chosen) {}
+    public record Row(KeyDifference difference, BooleanProperty included) {}
 
     private final Latest work;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
@@ -73,7 +73,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     }
 
     /** Starts a comparison and cancels the previous one. */
-    public void look(Callable<Differences> comparison) {
+    public void compare(Callable<Differences> comparison) {
         state.set(new State.Reading());
         work.<Runnable>run(
                 () -> {
@@ -82,7 +82,7 @@ public final class DifferencesViewModel implements AutoCloseable {
                         return () -> show(differences);
                     } catch (EtcdException failure) {
                         return () -> state.set(new State.Failed(failure));
-                    } catch (UnfitFileException failure) {
+                    } catch (InvalidFileException failure) {
                         return () -> state.set(new State.InvalidFile(failure));
                     }
                 },
@@ -90,7 +90,7 @@ public final class DifferencesViewModel implements AutoCloseable {
     }
 
     /** Discards the differences and cancels any running comparison. */
-    public void forget() {
+    public void reset() {
         work.cancel();
         state.set(new State.Nothing());
         selected.set(KeyTally.NONE);
@@ -108,8 +108,8 @@ public final class DifferencesViewModel implements AutoCloseable {
         selected.set(KeyTally.NONE);
         for (Row row : rows) {
             row.difference().kind().effect().ifPresent(effect -> {
-                count(effect, row.chosen().get() ? 1 : 0);
-                row.chosen().subscribe((_, isChosen) -> count(effect, isChosen ? 1 : -1));
+                count(effect, row.included().get() ? 1 : 0);
+                row.included().subscribe((_, isSelected) -> count(effect, isSelected ? 1 : -1));
             });
         }
         state.set(new State.Found(differences, rows));
@@ -120,11 +120,11 @@ public final class DifferencesViewModel implements AutoCloseable {
     }
 
     /** Selects or deselects all applicable differences. */
-    public void chooseAll(boolean isChosen) {
+    public void selectAll(boolean isSelected) {
         if (state.get() instanceof State.Found(var _, var rows)) {
             rows.stream()
-                    .filter(row -> row.difference().kind().isPossible())
-                    .forEach(row -> row.chosen().set(isChosen));
+                    .filter(row -> row.difference().kind().isApplicable())
+                    .forEach(row -> row.included().set(isSelected));
         }
     }
 
@@ -132,8 +132,8 @@ public final class DifferencesViewModel implements AutoCloseable {
     public Optional<Plan> plan() {
         return state.get() instanceof State.Found(Differences differences, var rows)
                         && !selected.get().equals(KeyTally.NONE)
-                ? Optional.of(differences.taking(rows.stream()
-                        .filter(row -> row.chosen().get())
+                ? Optional.of(differences.runFor(rows.stream()
+                        .filter(row -> row.included().get())
                         .map(row -> row.difference().key())
                         .collect(Collectors.toSet())))
                 : Optional.empty();

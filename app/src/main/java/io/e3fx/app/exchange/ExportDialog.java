@@ -82,7 +82,7 @@ final class ExportDialog extends RequestDialog {
                         field(texts.get("export.place"), place));
         place.typed().setAccessibleText(texts.get("export.place"));
         subscriptions.add(format.valueProperty().subscribe(this::propose));
-        subscriptions.add(place.typed().textProperty().subscribe(_ -> ask("export.action")));
+        subscriptions.add(place.typed().textProperty().subscribe(_ -> setActionText("export.action")));
         subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
         content().getStyleClass().add("exchange");
         widen();
@@ -102,14 +102,14 @@ final class ExportDialog extends RequestDialog {
     protected void send() {
         Optional<Path> path = place.path();
         if (path.isEmpty()) {
-            refuse(texts.get("export.place.wrong"));
+            showError(texts.get("export.place.wrong"));
         } else if (Files.exists(path.get()) && !replaced.equals(path)) {
             if (format.getValue() == FileFormat.FOLDER || Files.isDirectory(path.get())) {
-                refuse(texts.get("export.exists"));
+                showError(texts.get("export.exists"));
                 return;
             }
-            refuse(texts.get("export.replace.sentence"));
-            ask("export.replace");
+            showError(texts.get("export.replace.sentence"));
+            setActionText("export.replace");
             replaced = path;
         } else {
             model.write(path.get(), this::written);
@@ -122,20 +122,20 @@ final class ExportDialog extends RequestDialog {
                 close();
                 host.toast(texts.get("export.done", file));
             }
-            case Written.Exists _ -> refuse(texts.get("export.exists"));
-            case Written.Failed(String details) -> refuse(texts.get("export.failed", details));
+            case Written.Exists _ -> showError(texts.get("export.exists"));
+            case Written.Failed(String details) -> showError(texts.get("export.failed", details));
         }
     }
 
-    private void ask(String action) {
+    private void setActionText(String action) {
         replaced = Optional.empty();
         action().setText(texts.get(action));
     }
 
     private void choose() {
-        Optional<Path> chosen = place.saveFile(host.window());
-        if (chosen.isPresent() && format.getValue() != FileFormat.FOLDER) {
-            replaced = chosen;
+        Optional<Path> selected = place.saveFile(host.window());
+        if (selected.isPresent() && format.getValue() != FileFormat.FOLDER) {
+            replaced = selected;
         }
     }
 
@@ -164,11 +164,11 @@ final class ExportDialog extends RequestDialog {
                 losses.show(ready.losses());
                 beginning.setText(ready.beginning());
                 if (ready.keyCount() > 0) {
-                    refuse("");
+                    showError("");
                 }
                 fit();
             }
-            case State.Unread(EtcdException problem) -> fail(sentence(problem));
+            case State.ReadFailed(EtcdException problem) -> fail(message(problem));
             case State.DiskFailed(String details) -> fail(texts.get("export.spoolFailed", details));
         }
     }
@@ -181,19 +181,19 @@ final class ExportDialog extends RequestDialog {
                                 "export.revision",
                                 String.valueOf(ready.revision().getAsLong()))
                         : "",
-                ready.keyCount() > FileLimits.MOST_KEYS ? texts.get("export.notImportable", FileLimits.MOST_KEYS) : "");
+                ready.keyCount() > FileLimits.MAX_KEYS ? texts.get("export.notImportable", FileLimits.MAX_KEYS) : "");
     }
 
-    private void fail(String sentence) {
+    private void fail(String message) {
         summary.setText("");
-        refuse(sentence);
+        showError(message);
         action().setDisable(true);
     }
 
-    private String sentence(EtcdException problem) {
+    private String message(EtcdException problem) {
         return problem.is(EtcdException.Reason.COMPACTED)
                 ? texts.get("export.compacted")
-                : context.sentences().apply(problem);
+                : context.failureMessages().apply(problem);
     }
 
     private StringConverter<FileFormat> names() {

@@ -5,7 +5,7 @@ import io.e3fx.app.fx.Latest;
 import io.e3fx.keyspace.formats.Export;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
-import io.e3fx.keyspace.formats.FormatFitting;
+import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
@@ -37,7 +37,7 @@ public final class ExportViewModel implements AutoCloseable {
         record Preparing() implements State {}
 
         /** The keys could not be read, or their revision was compacted meanwhile. */
-        record Unread(EtcdException problem) implements State {}
+        record ReadFailed(EtcdException problem) implements State {}
 
         /** The temporary file could not be used. */
         record DiskFailed(String details) implements State {}
@@ -128,8 +128,8 @@ public final class ExportViewModel implements AutoCloseable {
         dropExport();
         state.set(new State.Preparing());
         run(() -> {
-            Export fitted = selected.map(one -> FormatFitting.fit(all, one, separator))
-                    .orElseGet(() -> FormatFitting.fitEveryKey(all, separator));
+            Export fitted = selected.map(one -> ExportAdapter.fit(all, one, separator))
+                    .orElseGet(() -> ExportAdapter.fitEveryKey(all, separator));
             String beginning = fitted.preview();
             return () -> {
                 export = Optional.of(fitted);
@@ -154,7 +154,7 @@ public final class ExportViewModel implements AutoCloseable {
                     }
                 },
                 Runnable::run,
-                failure -> fail(new State.Unread(failure)));
+                failure -> fail(new State.ReadFailed(failure)));
     }
 
     private void fail(State failure) {

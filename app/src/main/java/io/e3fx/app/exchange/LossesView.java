@@ -13,7 +13,7 @@ import javafx.scene.layout.VBox;
 /** Lists each kind of loss with the number of affected keys and a few examples. Hidden if nothing is lost. */
 final class LossesView extends VBox {
 
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private final Texts texts;
 
@@ -26,13 +26,13 @@ final class LossesView extends VBox {
 
     void show(Losses losses) {
         getChildren().clear();
-        losses.names().forEach((loss, names) -> getChildren().add(sentence(loss, names, losses.count(loss))));
+        losses.names().forEach((loss, names) -> getChildren().add(message(loss, names, losses.count(loss))));
         Nodes.show(this, !losses.names().isEmpty());
     }
 
-    private Label sentence(Loss loss, List<String> names, int count) {
-        String some = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
-                + (names.size() > MOST_NAMED ? ", \u2026" : "");
+    private Label message(Loss loss, List<String> names, int count) {
+        String some = String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+                + (names.size() > MAX_NAMED ? ", \u2026" : "");
         Label label = Nodes.paragraph(texts.get("loss." + loss, count, some), "dialog-sentence");
         label.setGraphic(new IconView(Icon.WARNING));
         return label;

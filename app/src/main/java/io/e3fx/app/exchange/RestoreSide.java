@@ -14,13 +14,13 @@ import javafx.scene.Node;
  * Compares with keys of a snapshot, which are restored under their original names.
  *
  * @param paths non-overlapping keys and directories; never empty
- * @param sentence describes the source and destination to the user
+ * @param message describes the source and destination to the user
  */
-record RestoreSide(KeyAccess snapshot, List<Key> paths, String sentence) implements ComparisonSide {
+record RestoreSide(KeyAccess snapshot, List<Key> paths, String message) implements ComparisonSide {
 
     @Override
     public List<Node> fields() {
-        return List.of(RequestDialog.sentence(sentence));
+        return List.of(RequestDialog.message(message));
     }
 
     @Override

@@ -55,21 +55,21 @@ record ExperimentTexts(Texts texts, Function<ClusterException, String> problems)
     void show(Outcome outcome, Banner banner) {
         switch (outcome) {
             case Outcome.Completed(var isAsExpected) ->
-                banner.say(
+                banner.display(
                         isAsExpected ? Banner.Tone.INFO : Banner.Tone.WARNING,
                         get(isAsExpected ? "asExpected" : "notAsExpected"),
                         get("healed"));
-            case Outcome.Cancelled() -> banner.say(Banner.Tone.INFO, get("cancelled"), get("healed"));
+            case Outcome.Cancelled() -> banner.display(Banner.Tone.INFO, get("cancelled"), get("healed"));
             case Outcome.Failed(var cause) ->
-                banner.say(
+                banner.display(
                         Banner.Tone.DANGER,
                         get("failed"),
                         cause instanceof ClusterException failure ? problems.apply(failure) : cause.toString());
-            case Outcome.ClusterStopped() -> banner.say(Banner.Tone.WARNING, get("cancelled"), get("clusterStopped"));
+            case Outcome.ClusterStopped() -> banner.display(Banner.Tone.WARNING, get("cancelled"), get("clusterStopped"));
             case Outcome.NotHealed(var members) ->
-                banner.say(Banner.Tone.DANGER, get("notHealed"), get("notHealed.sentence", String.join(", ", members)));
+                banner.display(Banner.Tone.DANGER, get("notHealed"), get("notHealed.sentence", String.join(", ", members)));
             case Outcome.Rejected(var reason, var subjects) ->
-                banner.say(
+                banner.display(
                         Banner.Tone.WARNING,
                         get("rejected"),
                         get("reason." + reason, String.join(", ", subjects), Experiment.MIN_MEMBERS));

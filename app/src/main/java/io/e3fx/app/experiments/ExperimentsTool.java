@@ -5,7 +5,7 @@ import io.e3fx.app.experiments.ExperimentsViewModel.Phase;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
-import io.e3fx.app.fx.SureDialog;
+import io.e3fx.app.fx.ConfirmDialog;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -101,7 +101,7 @@ public final class ExperimentsTool implements Tool {
             if (phase == Phase.IDLE || view.getScene() != null) {
                 banner.hide();
             } else {
-                banner.say(
+                banner.display(
                         Banner.Tone.INFO,
                         texts.get(
                                 "running",
@@ -121,18 +121,18 @@ public final class ExperimentsTool implements Tool {
             return;
         }
         Experiment experiment = experiments.selectedProperty().get();
-        Runnable run = () -> page.safeguard().sure(texts.name(experiment), experiments::start);
+        Runnable run = () -> page.safeguard().confirmIfProduction(texts.name(experiment), experiments::start);
         if (experiment != Experiment.WIPE_AND_REJOIN) {
             run.run();
             return;
         }
-        SureDialog.Question question = new SureDialog.Question(
+        ConfirmDialog.Prompt prompt = new ConfirmDialog.Prompt(
                 Icon.DELETE,
                 texts.get("wipe.title"),
                 texts.get("wipe.sentence"),
                 texts.name(experiment),
-                SureDialog.Tone.DANGER);
-        new SureDialog(page.host().window(), question, texts.texts(), done -> {
+                ConfirmDialog.Tone.DANGER);
+        new ConfirmDialog(page.host().window(), prompt, texts.texts(), done -> {
                     done.accept(Optional.empty());
                     run.run();
                 })

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The decoded bytes of a base64 value. Immutable: the array is never exposed. */
 public final class Base64Content {
 
-    private static final int SHORTEST = 8;
+    private static final int MIN_LENGTH = 8;
 
     private final byte[] bytes;
 
@@ -23,7 +23,7 @@ public final class Base64Content {
     /** Decodes the value if it is standard or URL-safe base64. Line breaks are ignored. */
     public static Optional<Base64Content> of(String value) {
         String text = value.strip();
-        if (text.length() < SHORTEST || text.length() > Formats.MOST_CHARACTERS) {
+        if (text.length() < MIN_LENGTH || text.length() > Formats.MAX_CHARACTERS) {
             return Optional.empty();
         }
         String joined = text.replace("\r", "").replace("\n", "");

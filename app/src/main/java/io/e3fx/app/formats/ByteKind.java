@@ -76,7 +76,7 @@ public enum ByteKind {
         Optional<String> text = switch (of(value)) {
             case TEXT -> Optional.of(value.text());
             case GZIP ->
-                Gzip.unpacked(value).filter(packed -> of(packed).isText()).map(ByteKind::readable);
+                Gzip.decompress(value).filter(packed -> of(packed).isText()).map(ByteKind::readable);
             case KUBERNETES, KUBERNETES_JSON ->
                 KubernetesObject.of(value).flatMap(object -> object.yaml(modRevision, Disclosure.NONE));
             case ENCRYPTED -> summary(value).map(label -> label + "\n" + HexDump.of(value.toArray()));

@@ -13,10 +13,10 @@ public final class Gzip {
     private Gzip() {}
 
     /** Returns the decompressed value; absent if the data is corrupt or too large to display. */
-    public static Optional<Bytes> unpacked(Bytes value) {
+    public static Optional<Bytes> decompress(Bytes value) {
         try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(value.toArray()))) {
-            byte[] bytes = in.readNBytes(Formats.MOST_CHARACTERS + 1);
-            return bytes.length > Formats.MOST_CHARACTERS ? Optional.empty() : Optional.of(Bytes.of(bytes));
+            byte[] bytes = in.readNBytes(Formats.MAX_CHARACTERS + 1);
+            return bytes.length > Formats.MAX_CHARACTERS ? Optional.empty() : Optional.of(Bytes.of(bytes));
         } catch (IOException _) {
             return Optional.empty();
         }

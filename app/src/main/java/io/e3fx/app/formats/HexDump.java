@@ -6,24 +6,24 @@ import java.util.HexFormat;
 public final class HexDump {
 
     /** A longer dump is of no use to a reader, and every 16 bytes take a line of 75 characters. */
-    public static final int MOST_BYTES = 256 * 1024;
+    public static final int MAX_BYTES = 256 * 1024;
 
-    private static final int BYTES_IN_LINE = 16;
+    private static final int BYTES_PER_LINE = 16;
 
     private HexDump() {}
 
     /** Returns the dump. Long input is truncated, with a final line that counts the omitted bytes. */
     public static String of(byte[] bytes) {
         HexFormat format = HexFormat.ofDelimiter(" ");
-        HexFormat places = HexFormat.of();
-        int end = Math.min(bytes.length, MOST_BYTES);
+        HexFormat offsets = HexFormat.of();
+        int end = Math.min(bytes.length, MAX_BYTES);
         StringBuilder out = new StringBuilder(end * 5);
-        for (int at = 0; at < end; at += BYTES_IN_LINE) {
-            int to = Math.min(end, at + BYTES_IN_LINE);
+        for (int at = 0; at < end; at += BYTES_PER_LINE) {
+            int to = Math.min(end, at + BYTES_PER_LINE);
             String line = format.formatHex(bytes, at, to);
-            out.append(places.toHexDigits(at)).append("  ").append(line).repeat(" ", 3 * BYTES_IN_LINE - line.length());
-            for (int place = at; place < to; place++) {
-                out.append(letter(bytes[place]));
+            out.append(offsets.toHexDigits(at)).append("  ").append(line).repeat(" ", 3 * BYTES_PER_LINE - line.length());
+            for (int offset = at; offset < to; offset++) {
+                out.append(letter(bytes[offset]));
             }
             out.append('\n');
         }

@@ -29,15 +29,15 @@ public sealed interface ValueWarning {
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
         /** Longer values are not validated, because the check blocks the UI. */
-        private static final int MOST_JSON = 2_000_000;
+        private static final int MAX_JSON_CHARS = 2_000_000;
 
         /** The parsers of the other formats are many times slower. */
-        private static final int MOST_OTHER = 50_000;
+        private static final int MAX_OTHER_CHARS = 50_000;
 
         private static Optional<Broken> of(String before, String value) {
-            Format format = Format.atFirstSight(before);
-            int most = format == Format.JSON ? MOST_JSON : MOST_OTHER;
-            return Math.max(before.length(), value.length()) <= most
+            Format format = Format.guess(before);
+            int maxChars = format == Format.JSON ? MAX_JSON_CHARS : MAX_OTHER_CHARS;
+            return Math.max(before.length(), value.length()) <= maxChars
                             && Formats.check(format, value) instanceof FormatCheck.Invalid error
                             && Formats.check(format, before) instanceof FormatCheck.Valid
                             && Format.of(value, format) == format

@@ -29,31 +29,31 @@ public final class Banner extends HBox {
 
     private final StackPane picture = new StackPane();
     private final Label title = Nodes.label("", "banner-title");
-    private final Label sentence = Nodes.label("", "banner-sentence");
+    private final Label message = Nodes.label("", "banner-sentence");
     private final HBox buttons = new HBox();
-    private final VBox words = new VBox(title, sentence);
+    private final VBox textBox = new VBox(title, message);
 
     public Banner() {
         getStyleClass().add("banner");
         setAlignment(Pos.CENTER_LEFT);
         setAccessibleRole(AccessibleRole.TEXT);
-        for (Label label : List.of(title, sentence)) {
+        for (Label label : List.of(title, message)) {
             label.setWrapText(true);
             label.setMinHeight(USE_PREF_SIZE);
         }
         buttons.setAlignment(Pos.CENTER_RIGHT);
         buttons.getStyleClass().add("banner-buttons");
         buttons.setMinWidth(USE_PREF_SIZE);
-        words.setAlignment(Pos.CENTER_LEFT);
-        HBox.setHgrow(words, Priority.ALWAYS);
-        getChildren().addAll(picture, words, buttons);
+        textBox.setAlignment(Pos.CENTER_LEFT);
+        HBox.setHgrow(textBox, Priority.ALWAYS);
+        getChildren().addAll(picture, textBox, buttons);
         widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(this::arrange);
         hide();
     }
 
     /** Moves the buttons below the text when the banner is narrow. */
     private void arrange(boolean isNarrow) {
-        Pane place = isNarrow ? words : this;
+        Pane place = isNarrow ? textBox : this;
         if (!place.equals(buttons.getParent())) {
             ((Pane) buttons.getParent()).getChildren().remove(buttons);
             place.getChildren().add(buttons);
@@ -61,7 +61,7 @@ public final class Banner extends HBox {
         buttons.setAlignment(isNarrow ? Pos.CENTER_LEFT : Pos.CENTER_RIGHT);
     }
 
-    public void say(Tone tone, String newTitle, String newSentence, Node... newButtons) {
+    public void display(Tone tone, String newTitle, String newMessage, Node... newButtons) {
         for (Tone each : Tone.values()) {
             Nodes.style(this, each.name().toLowerCase(Locale.ROOT), each == tone);
         }
@@ -73,12 +73,12 @@ public final class Banner extends HBox {
                             case DANGER -> Icon.ERROR;
                         }));
         title.setText(newTitle);
-        sentence.setText(newSentence);
-        Nodes.show(sentence, !newSentence.isEmpty());
+        message.setText(newMessage);
+        Nodes.show(message, !newMessage.isEmpty());
         if (!buttons.getChildren().equals(List.of(newButtons))) {
             buttons.getChildren().setAll(newButtons);
         }
-        setAccessibleText(newTitle + " " + newSentence);
+        setAccessibleText(newTitle + " " + newMessage);
         Nodes.show(this, true);
     }
 

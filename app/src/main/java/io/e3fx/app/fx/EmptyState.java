@@ -17,7 +17,7 @@ public final class EmptyState extends VBox {
     private static final double HEIGHT_WITH_PICTURE = 260;
 
     private final Label title = Nodes.label("", "empty-title");
-    private final Label sentence = Nodes.paragraph("", "empty-sentence");
+    private final Label message = Nodes.paragraph("", "empty-sentence");
     private final StackPane picture = new StackPane();
     private final FlowPane buttons = new FlowPane();
 
@@ -28,18 +28,18 @@ public final class EmptyState extends VBox {
         heightProperty().subscribe(height -> Nodes.show(picture, height.doubleValue() >= HEIGHT_WITH_PICTURE));
         buttons.setAlignment(Pos.CENTER);
         buttons.getStyleClass().add("empty-buttons");
-        getChildren().addAll(picture, title, sentence, buttons);
+        getChildren().addAll(picture, title, message, buttons);
     }
 
     /** Changes the text and keeps the buttons, one of which may have the focus. */
-    public void rephrase(String newTitle, String newSentence) {
+    public void setTexts(String newTitle, String newMessage) {
         title.setText(newTitle);
-        sentence.setText(newSentence);
+        message.setText(newMessage);
     }
 
-    public void say(Icon icon, String newTitle, String newSentence, Node... newButtons) {
+    public void display(Icon icon, String newTitle, String newMessage, Node... newButtons) {
         picture.getChildren().setAll(new IconView(icon));
-        rephrase(newTitle, newSentence);
+        setTexts(newTitle, newMessage);
         buttons.getChildren().setAll(newButtons);
         for (Node button : newButtons) {
             ((Region) button).setMinWidth(USE_PREF_SIZE);

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects items from any thread and delivers them to the FX thread in ordered batches. A {@linkplain #calm throttled}
+ * Collects items from any thread and delivers them to the FX thread in ordered batches. A {@linkplain #throttled throttled}
  * instance delivers the first batch on the next pulse, then at most ten per second. If the reader falls behind, {@link
  * #add} blocks, so producers slow down and no item is lost. Thread-safe.
  */
 public final class FxBatch<T> {
 
     /** Holds a thousand items per second during a ten-second freeze, about as long as a user would wait. */
-    static final int MOST_WAITING = 10_000;
+    static final int MAX_PENDING = 10_000;
 
     /** Ten updates per second look immediate and leave the FX thread mostly free for input. */
-    private static final Duration CALM_INTERVAL = Duration.ofMillis(100);
+    private static final Duration THROTTLE_INTERVAL = Duration.ofMillis(100);
 
     private final FxMailbox mailbox;
     private final Consumer<? super List<T>> reader;
-    private final List<T> gathered = new ArrayList<>();
+    private final List<T> pending = new ArrayList<>();
     private boolean isScheduled;
     private final long intervalNanos;
     private long lastNanos;
@@ -38,8 +38,8 @@ public final class FxBatch<T> {
     }
 
     /** Creates an instance that delivers at most ten times per second. */
-    public static <T> FxBatch<T> calm(FxMailbox mailbox, Consumer<? super List<T>> reader) {
-        return new FxBatch<>(mailbox, CALM_INTERVAL, reader);
+    public static <T> FxBatch<T> throttled(FxMailbox mailbox, Consumer<? super List<T>> reader) {
+        return new FxBatch<>(mailbox, THROTTLE_INTERVAL, reader);
     }
 
     /** Adds an item, blocking while the batch is full. Drops the item if the thread is interrupted while waiting. */
@@ -47,14 +47,14 @@ public final class FxBatch<T> {
         long waitNanos;
         synchronized (this) {
             try {
-                while (gathered.size() >= MOST_WAITING) {
+                while (pending.size() >= MAX_PENDING) {
                     wait();
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return;
             }
-            gathered.add(item);
+            pending.add(item);
             if (isScheduled) {
                 return;
             }
@@ -71,8 +71,8 @@ public final class FxBatch<T> {
     private void deliver() {
         List<T> batch;
         synchronized (this) {
-            batch = List.copyOf(gathered);
-            gathered.clear();
+            batch = List.copyOf(pending);
+            pending.clear();
             isScheduled = false;
             lastNanos = mailbox.scheduler().nanoTime();
             notifyAll();

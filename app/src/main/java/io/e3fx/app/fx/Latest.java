@@ -14,7 +14,7 @@ import javafx.util.Subscription;
 public final class Latest {
 
     private final Background background;
-    private Subscription underWay = Subscription.EMPTY;
+    private Subscription inFlight = Subscription.EMPTY;
 
     public Latest(Background background) {
         this.background = background;
@@ -28,7 +28,7 @@ public final class Latest {
     /** Starts the task after the {@code quiet} period, unless another task replaces it first. */
     public <T> void run(Duration quiet, Callable<T> work, Consumer<? super T> done) {
         cancel();
-        underWay = background.runInterruptibly(
+        inFlight = background.runInterruptibly(
                 () -> {
                     pause(quiet);
                     return work.call();
@@ -44,7 +44,7 @@ public final class Latest {
     public <T> void request(
             Duration quiet, Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
         cancel();
-        underWay = background.request(
+        inFlight = background.request(
                 () -> {
                     pause(quiet);
                     return work.call();
@@ -60,12 +60,12 @@ public final class Latest {
     }
 
     private <T> void deliver(T result, Consumer<? super T> receiver) {
-        underWay = Subscription.EMPTY;
+        inFlight = Subscription.EMPTY;
         receiver.accept(result);
     }
 
     public void cancel() {
-        underWay.unsubscribe();
-        underWay = Subscription.EMPTY;
+        inFlight.unsubscribe();
+        inFlight = Subscription.EMPTY;
     }
 }

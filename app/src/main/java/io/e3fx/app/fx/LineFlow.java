@@ -65,7 +65,7 @@ public abstract class LineFlow<C extends Region> extends Region {
         bar.setManaged(false);
         bar.valueProperty().subscribe((_, value) -> {
             if (!isSettingBar) {
-                scrollTo(value.doubleValue() * mostTop());
+                scrollTo(value.doubleValue() * maxTop());
             }
         });
         // Mouse events on the scroll bar must not reach the list's handlers.
@@ -80,7 +80,7 @@ public abstract class LineFlow<C extends Region> extends Region {
     protected abstract C newCell();
 
     /** Updates the cell to show the line at the given index. */
-    protected abstract void fill(C cell, int place);
+    protected abstract void fill(C cell, int index);
 
     /** Called before the lines are laid out, once the size is known. */
     protected void aboutToLayOut() {}
@@ -89,15 +89,15 @@ public abstract class LineFlow<C extends Region> extends Region {
      * Updates the list after its lines have changed. The first visible line that still exists keeps its position on
      * screen.
      *
-     * @param placeNow maps a line's old index to its new one, or to a negative number if it was removed
+     * @param newIndex maps a line's old index to its new one, or to a negative number if it was removed
      */
-    protected final void linesChanged(int countBefore, IntUnaryOperator placeNow) {
+    protected final void linesChanged(int countBefore, IntUnaryOperator newIndex) {
         int first = (int) (top / lineHeight);
-        int last = Math.min(first + inSight(), countBefore - 1);
-        for (int place = first; place <= last; place++) {
-            int now = placeNow.applyAsInt(place);
+        int last = Math.min(first + visibleLineCount(), countBefore - 1);
+        for (int index = first; index <= last; index++) {
+            int now = newIndex.applyAsInt(index);
             if (now >= 0) {
-                top += (now - place) * lineHeight;
+                top += (now - index) * lineHeight;
                 break;
             }
         }
@@ -108,8 +108,8 @@ public abstract class LineFlow<C extends Region> extends Region {
     }
 
     /** Scrolls the line into view. A line that was far off screen is placed a third of the way down. */
-    protected final void bringIntoSight(int place) {
-        double from = place * lineHeight;
+    protected final void scrollIntoView(int index) {
+        double from = index * lineHeight;
         double bottom = top + getHeight();
         double next = top;
         if (from < top - 2 * lineHeight || from > bottom + lineHeight) {
@@ -127,12 +127,12 @@ public abstract class LineFlow<C extends Region> extends Region {
     }
 
     /** The number of whole lines that fit in the viewport; at least 1. */
-    public final int inSight() {
+    public final int visibleLineCount() {
         return Math.max(1, (int) (getHeight() / lineHeight));
     }
 
     /** The index of the line at this y coordinate. Out of range if {@code y} is below the last line. */
-    protected final int placeAt(double y) {
+    protected final int indexAt(double y) {
         return Math.max(0, (int) ((top + y) / lineHeight));
     }
 
@@ -186,7 +186,7 @@ public abstract class LineFlow<C extends Region> extends Region {
         if (getHeight() > 0) {
             aboutToLayOut();
         }
-        top = Math.clamp(top, 0, mostTop());
+        top = Math.clamp(top, 0, maxTop());
         clip.setWidth(getWidth());
         clip.setHeight(getHeight());
         barWidth.set(layoutBar());
@@ -201,13 +201,13 @@ public abstract class LineFlow<C extends Region> extends Region {
             cell.applyCss();
         }
         // The same line keeps its cell while the list is scrolled.
-        for (int place = first; place < first + cells.size(); place++) {
-            C cell = cells.get(place % cells.size());
-            boolean isShown = place < lineCount() && place < first + count;
+        for (int index = first; index < first + cells.size(); index++) {
+            C cell = cells.get(index % cells.size());
+            boolean isShown = index < lineCount() && index < first + count;
             cell.setVisible(isShown);
             if (isShown) {
-                fill(cell, place);
-                cell.resizeRelocate(0, Math.floor(place * lineHeight - top), Math.max(0, width), lineHeight);
+                fill(cell, index);
+                cell.resizeRelocate(0, Math.floor(index * lineHeight - top), Math.max(0, width), lineHeight);
             }
         }
     }
@@ -239,9 +239,9 @@ public abstract class LineFlow<C extends Region> extends Region {
     }
 
     private double layoutBar() {
-        double most = mostTop();
-        bar.setVisible(most > 0);
-        if (most <= 0) {
+        double maxOffset = maxTop();
+        bar.setVisible(maxOffset > 0);
+        if (maxOffset <= 0) {
             return 0;
         }
         if (bar.getParent() == null) {
@@ -250,21 +250,21 @@ public abstract class LineFlow<C extends Region> extends Region {
         }
         isSettingBar = true;
         bar.setVisibleAmount(getHeight() / (lineCount() * lineHeight));
-        bar.setUnitIncrement(lineHeight / most);
-        bar.setBlockIncrement(getHeight() / most);
-        bar.setValue(top / most);
+        bar.setUnitIncrement(lineHeight / maxOffset);
+        bar.setBlockIncrement(getHeight() / maxOffset);
+        bar.setValue(top / maxOffset);
         isSettingBar = false;
         double width = bar.prefWidth(-1);
         bar.resizeRelocate(getWidth() - width, 0, width, getHeight());
         return width;
     }
 
-    private double mostTop() {
+    private double maxTop() {
         return Math.max(0, lineCount() * lineHeight - getHeight());
     }
 
     private void scrollTo(double pixels) {
-        top = Math.clamp(pixels, 0, mostTop());
+        top = Math.clamp(pixels, 0, maxTop());
         requestLayout();
     }
 

@@ -53,11 +53,11 @@ public final class PathField extends HBox {
         return take(chooser.showSaveDialog(owner));
     }
 
-    private Optional<Path> take(File chosen) {
-        if (chosen == null) {
+    private Optional<Path> take(File selected) {
+        if (selected == null) {
             return Optional.empty();
         }
-        typed.setText(chosen.getPath());
+        typed.setText(selected.getPath());
         return path();
     }
 

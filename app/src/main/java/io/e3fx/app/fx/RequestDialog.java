@@ -138,7 +138,7 @@ public abstract class RequestDialog {
     }
 
     /** A paragraph that wraps. */
-    public static Label sentence(String text) {
+    public static Label message(String text) {
         Label label = Nodes.label(text, "dialog-sentence");
         label.setWrapText(true);
         label.setMinHeight(Label.USE_PREF_SIZE);
@@ -161,10 +161,10 @@ public abstract class RequestDialog {
     }
 
     /** Shows an error message and re-enables the action button. */
-    protected final void refuse(String sentence) {
+    protected final void showError(String message) {
         action.setDisable(false);
-        problem.setText(sentence);
-        Nodes.show(problem, !sentence.isEmpty());
+        problem.setText(message);
+        Nodes.show(problem, !message.isEmpty());
         fit();
     }
 

@@ -57,13 +57,13 @@ public final class Texts implements Messages {
     }
 
     /** Joins the non-empty sentences with the language's sentence separator. */
-    public String join(String... sentences) {
-        return join(Stream.of(sentences));
+    public String join(String... parts) {
+        return join(Stream.of(parts));
     }
 
     /** Joins the non-empty sentences with the language's sentence separator. */
-    public String join(Stream<String> sentences) {
-        return sentences.filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(get("sentences.between")));
+    public String join(Stream<String> parts) {
+        return parts.filter(message -> !message.isEmpty()).collect(Collectors.joining(get("sentences.between")));
     }
 
     /** Formats an integer for the system locale, as {@link #get} does: {@code 1,204}. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class TtlText {
 
     /** About 31 years; anything longer amounts to no expiry. */
-    private static final long MOST_SECONDS = 999_999_999;
+    private static final long MAX_SECONDS = 999_999_999;
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(?!\\d)\\s*(s|min|m|h|d)?\\s*");
 
@@ -31,7 +31,7 @@ public final class TtlText {
             seconds += Long.parseLong(part.group(1)) * unitSeconds(part.group(2));
             end = part.end();
         }
-        return seconds > 0 && seconds <= MOST_SECONDS ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
+        return seconds > 0 && seconds <= MAX_SECONDS ? Optional.of(Duration.ofSeconds(seconds)) : Optional.empty();
     }
 
     private static long unitSeconds(String unit) {

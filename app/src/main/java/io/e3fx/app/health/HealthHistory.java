@@ -1,7 +1,7 @@
 package io.e3fx.app.health;
 
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,9 +28,9 @@ record HealthHistory(
 
     record Progress(Instant at, long raftIndex) {}
 
-    HealthHistory after(ClusterView cluster, Instant now) {
-        List<MemberView> connected = cluster.members().stream()
-                .filter(member -> member.standing().isInTouch())
+    HealthHistory after(ObservedCluster cluster, Instant now) {
+        List<ObservedMember> connected = cluster.members().stream()
+                .filter(member -> member.observedState().isConnected())
                 .toList();
         long term = connected.stream()
                 .flatMapToLong(member -> member.raftTerm().stream())

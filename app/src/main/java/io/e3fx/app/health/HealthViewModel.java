@@ -2,8 +2,8 @@ package io.e3fx.app.health;
 
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.ConnectionStatus;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.MemberFacts;
 import io.e3fx.launcher.client.EtcdException.Reason;
@@ -31,7 +31,7 @@ public final class HealthViewModel {
         this.session = session;
         this.texts = texts;
         this.clock = clock;
-        accept(ClusterView.NOTHING, ConnectionStatus.CONNECTING);
+        accept(ObservedCluster.NOTHING, ConnectionStatus.CONNECTING);
     }
 
     /** All findings, the most severe first. */
@@ -50,7 +50,7 @@ public final class HealthViewModel {
     }
 
     /** Updates the findings from a poll of the members and the current connection status. */
-    public void accept(ClusterView cluster, ConnectionStatus status) {
+    public void accept(ObservedCluster cluster, ConnectionStatus status) {
         Instant now = clock.instant();
         history = history.after(cluster, now);
         Map<String, MemberFacts> facts = new HashMap<>();
@@ -59,7 +59,7 @@ public final class HealthViewModel {
                         cluster,
                         history,
                         facts,
-                        session.access().tls().flatMap(ClusterAccess.Tls::clientCertificate),
+                        session.access().tls().flatMap(ConnectionSettings.Tls::clientCertificate),
                         cluster.upCount() > 0
                                 && status.problem()
                                         .filter(failure -> failure.is(Reason.NO_QUORUM))

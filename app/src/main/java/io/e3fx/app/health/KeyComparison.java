@@ -1,7 +1,7 @@
 package io.e3fx.app.health;
 
 import io.e3fx.app.session.MemberReads.Replica;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class KeyComparison {
     }
 
     /** The result of reading from one member. */
-    record Read(MemberView member, Optional<Replica> replica, Optional<EtcdException> problem) {
+    record Read(ObservedMember member, Optional<Replica> replica, Optional<EtcdException> problem) {
         Optional<KeyNode> node() {
             return replica().flatMap(Replica::node);
         }
@@ -33,15 +33,15 @@ final class KeyComparison {
 
     @FunctionalInterface
     interface Reader {
-        Replica read(MemberView member) throws EtcdException, InterruptedException;
+        Replica read(ObservedMember member) throws EtcdException, InterruptedException;
     }
 
     private KeyComparison() {}
 
     /** A member that looks stale is read again, because the key may have been written between the first reads. */
-    static List<Column> compare(List<MemberView> members, Reader reader) throws InterruptedException {
+    static List<Column> compare(List<ObservedMember> members, Reader reader) throws InterruptedException {
         List<Read> reads = new ArrayList<>();
-        for (MemberView member : members) {
+        for (ObservedMember member : members) {
             reads.add(read(member, reader));
         }
         List<Replica> replicas =
@@ -54,7 +54,7 @@ final class KeyComparison {
         return columns;
     }
 
-    private static Read read(MemberView member, Reader reader) throws InterruptedException {
+    private static Read read(ObservedMember member, Reader reader) throws InterruptedException {
         try {
             return new Read(member, Optional.of(reader.read(member)), Optional.empty());
         } catch (EtcdException failure) {

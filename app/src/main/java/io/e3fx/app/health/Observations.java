@@ -2,11 +2,11 @@ package io.e3fx.app.health;
 
 import io.e3fx.app.health.Finding.Check;
 import io.e3fx.app.health.Finding.Severity;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.MemberFacts;
 import io.e3fx.app.session.MemberRoute;
-import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.app.session.Validity;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import java.net.URI;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
  */
 record Observations(
-        ClusterView cluster,
+        ObservedCluster cluster,
         HealthHistory history,
         Map<String, MemberFacts> facts,
         Optional<Validity> clientCertificate,
@@ -59,7 +59,7 @@ record Observations(
         if (isQuorumDenied
                 || since.filter(start -> !start.plus(MAX_ELECTION).isAfter(now)).isPresent()) {
             int responding = names(
-                            member -> !member.isLearner() && member.standing().isUp())
+                            member -> !member.isLearner() && member.observedState().isUp())
                     .size();
             return Stream.of(new Finding.NoQuorum(responding, cluster.voters().size()));
         }
@@ -73,9 +73,9 @@ record Observations(
 
     /** A member that is cut off may report an alarm that was disarmed since. */
     private List<String> alarmed(Alarm.Kind kind) {
-        boolean hasLeader = !names(member -> member.standing().isInTouch()).isEmpty();
+        boolean hasLeader = !names(member -> member.observedState().isConnected()).isEmpty();
         return cluster.members().stream()
-                .filter(member -> !hasLeader || member.standing().isInTouch())
+                .filter(member -> !hasLeader || member.observedState().isConnected())
                 .flatMap(member -> member.status().stream())
                 .flatMap(status -> status.alarms().stream())
                 .filter(alarm -> alarm.kind() == kind)
@@ -103,36 +103,36 @@ record Observations(
                         usage(member) >= QUOTA_CRITICAL ? Severity.CRITICAL : Severity.WARNING));
     }
 
-    private double usage(MemberView member) {
+    private double usage(ObservedMember member) {
         return quotaBytes(member)
                 .map(quota -> (double) member.dbSizeBytes().orElse(0) / quota)
                 .orElse(0.0);
     }
 
-    private Optional<Long> quotaBytes(MemberView member) {
+    private Optional<Long> quotaBytes(ObservedMember member) {
         return facts(member)
                 .flatMap(known -> known.quotaBytes().stream().boxed().findFirst());
     }
 
     private Stream<Finding> members() {
         return Stream.of(
-                        about(names(member -> member.standing() == Standing.DOWN), Finding.Down::new),
+                        about(names(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
                         about(names(Observations::isUnresponsive), Finding.Unresponsive::new),
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
                         enteredOnly(),
-                        about(names(member -> member.standing() == Standing.ISOLATED), Finding.Isolated::new),
-                        about(names(member -> member.standing() == Standing.UNSTARTED), Finding.Unstarted::new))
+                        about(names(member -> member.observedState() == ObservedState.ISOLATED), Finding.Isolated::new),
+                        about(names(member -> member.observedState() == ObservedState.UNSTARTED), Finding.Unstarted::new))
                 .flatMap(Function.identity());
     }
 
-    private static boolean isUnresponsive(MemberView member) {
-        return member.standing() == Standing.UNREACHABLE
+    private static boolean isUnresponsive(ObservedMember member) {
+        return member.observedState() == ObservedState.UNREACHABLE
                 && member.clientUrl().isPresent()
                 && member.route().kind() == MemberRoute.Kind.ADVERTISED;
     }
 
     private Stream<Finding> unreachable(MemberRoute.Kind route) {
-        Predicate<MemberView> applies = member -> member.standing() == Standing.UNREACHABLE
+        Predicate<ObservedMember> applies = member -> member.observedState() == ObservedState.UNREACHABLE
                 && !isUnresponsive(member)
                 && member.route().kind() == route;
         boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
@@ -143,19 +143,19 @@ record Observations(
     }
 
     private Stream<Finding> enteredOnly() {
-        Predicate<MemberView> applies =
-                member -> member.standing().isUp() && member.route().kind() == MemberRoute.Kind.ENTERED;
+        Predicate<ObservedMember> applies =
+                member -> member.observedState().isUp() && member.route().kind() == MemberRoute.Kind.ENTERED;
         return about(
                 names(applies),
                 members -> new Finding.EnteredOnly(
                         members, urls(applies, member -> member.clientUrl().stream()), advertised(applies)));
     }
 
-    private List<String> advertised(Predicate<MemberView> condition) {
+    private List<String> advertised(Predicate<ObservedMember> condition) {
         return urls(condition, member -> member.route().advertised().stream());
     }
 
-    private List<String> urls(Predicate<MemberView> condition, Function<MemberView, Stream<URI>> urls) {
+    private List<String> urls(Predicate<ObservedMember> condition, Function<ObservedMember, Stream<URI>> urls) {
         return cluster.members().stream()
                 .filter(condition)
                 .flatMap(urls)
@@ -169,7 +169,7 @@ record Observations(
                 history.dueRaftIndex(now).orElse(0), cluster.raftIndex().orElse(0));
         return cluster.members().stream()
                 .filter(member ->
-                        member.standing().isInTouch() && member.raftIndex().orElse(due) < due)
+                        member.observedState().isConnected() && member.raftIndex().orElse(due) < due)
                 .map(member ->
                         new Finding.Lagging(member.name(), cluster.lag(member).orElseThrow()));
     }
@@ -180,7 +180,7 @@ record Observations(
     }
 
     private Stream<Finding> certificates() {
-        Predicate<MemberView> expires =
+        Predicate<ObservedMember> expires =
                 member -> certificate(member).flatMap(this::urgency).isPresent();
         List<Validity> expiring = cluster.members().stream()
                 .filter(expires)
@@ -236,28 +236,28 @@ record Observations(
                 .flatMap(Function.identity());
     }
 
-    private Stream<Finding> unchecked(Check check, Predicate<MemberView> isUnknown) {
+    private Stream<Finding> unchecked(Check check, Predicate<ObservedMember> isUnknown) {
         return about(
-                names(isUnknown.and(member -> member.standing().isUp())),
+                names(isUnknown.and(member -> member.observedState().isUp())),
                 members -> new Finding.Unchecked(check, members));
     }
 
-    private static boolean isSecure(MemberView member) {
+    private static boolean isSecure(ObservedMember member) {
         return member.clientUrl().filter(url -> "https".equals(url.getScheme())).isPresent();
     }
 
-    private Optional<Validity> certificate(MemberView member) {
+    private Optional<Validity> certificate(ObservedMember member) {
         return facts(member).flatMap(MemberFacts::certificate);
     }
 
-    private Optional<MemberFacts> facts(MemberView member) {
+    private Optional<MemberFacts> facts(ObservedMember member) {
         return Optional.ofNullable(facts.get(member.id()));
     }
 
-    private List<String> names(Predicate<MemberView> condition) {
+    private List<String> names(Predicate<ObservedMember> condition) {
         return cluster.members().stream()
                 .filter(condition)
-                .map(MemberView::name)
+                .map(ObservedMember::name)
                 .toList();
     }
 

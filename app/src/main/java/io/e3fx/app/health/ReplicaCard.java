@@ -34,7 +34,7 @@ final class ReplicaCard extends VBox {
     private final Label modRevision = Nodes.label("", "stat-value");
     private final Label storeRevision = Nodes.label("", "stat-value");
     private final Label size = Nodes.label("", "stat-value");
-    private final Label remark = Nodes.paragraph("", "remark");
+    private final Label note = Nodes.paragraph("", "remark");
     private final TextArea value = new TextArea();
 
     ReplicaCard(String member, PageContext context) {
@@ -57,7 +57,7 @@ final class ReplicaCard extends VBox {
         stats.getStyleClass().add("member-stats");
         VBox.setVgrow(value, Priority.ALWAYS);
         HBox.setHgrow(this, Priority.ALWAYS);
-        getChildren().addAll(title, stats, remark, value);
+        getChildren().addAll(title, stats, note, value);
     }
 
     void show(Column column) {
@@ -77,8 +77,8 @@ final class ReplicaCard extends VBox {
         modRevision.setText(number(read.node().map(KeyNode::modRevision)));
         storeRevision.setText(number(read.replica().map(replica -> replica.storeRevision())));
         size.setText(number(bytes.map(all -> (long) all.size())));
-        remark.setText(remark(read));
-        Nodes.show(remark, !remark.getText().isEmpty());
+        note.setText(note(read));
+        Nodes.show(note, !note.getText().isEmpty());
         Nodes.show(value, bytes.isPresent());
         String text = bytes.map(ReplicaCard::decoded).map(ReplicaCard::preview).orElse("");
         if (!text.equals(value.getText())) {
@@ -86,12 +86,12 @@ final class ReplicaCard extends VBox {
         }
     }
 
-    private String remark(Read read) {
+    private String note(Read read) {
         if (read.problem().isPresent()) {
             EtcdException problem = read.problem().get();
             return problem.is(Reason.UNREACHABLE)
                     ? texts.get("replica.unreachable")
-                    : context.sentences().apply(problem);
+                    : context.failureMessages().apply(problem);
         }
         if (read.node().isEmpty()) {
             return texts.get("replica.missing");

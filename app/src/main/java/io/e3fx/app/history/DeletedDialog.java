@@ -36,7 +36,7 @@ import javafx.scene.layout.VBox;
 /** Deleted keys, grouped by the revision that deleted them. Restores the selected deletions, or selected keys of them. */
 final class DeletedDialog extends PastDialog<Deletions> {
 
-    private static final Duration FILTER_QUIET = Duration.ofMillis(150);
+    private static final Duration FILTER_DELAY = Duration.ofMillis(150);
 
     private final Page page;
     private final Key path;
@@ -50,7 +50,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private final PastValueView preview;
     private final Button browse = Nodes.button(Icon.HISTORY, text("deleted.browse"), this::browse, Styles.SMALL);
     private final Button restoreAll = Nodes.button(Icon.REVERT, "", () -> restore(keys.getItems()), Styles.SMALL);
-    private final Label summary = sentence("");
+    private final Label summary = message("");
     private final Latest filtering;
     private final Latest previewing;
     private final Latest restoring;
@@ -73,7 +73,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         restoring = new Latest(page.context().background());
         preview = new PastValueView(page);
         addControls();
-        filter.textProperty().subscribe(() -> filter(FILTER_QUIET));
+        filter.textProperty().subscribe(() -> filter(FILTER_DELAY));
         deletions.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showKeys());
         keys.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showSummary());
         keys.getSelectionModel().selectedItemProperty().subscribe(this::showPreview);
@@ -139,11 +139,11 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return what + "\n" + where;
     }
 
-    private void filter(Duration quiet) {
+    private void filter(Duration delay) {
         List<Deletion> unfiltered = all;
         String typed = filter.getText();
         filtering.run(
-                quiet,
+                delay,
                 () -> unfiltered.stream()
                         .flatMap(deletion -> deletion.matching(typed).stream())
                         .toList(),
@@ -226,10 +226,10 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private void restore(List<DeletedKey> selection) {
         List<DeletedKey> wanted = List.copyOf(selection);
         if (valueBytes(wanted) > (long) DeletedValues.MAX_RESTORE_MIB << 20) {
-            refuse(text("deleted.tooLarge", DeletedValues.MAX_RESTORE_MIB));
+            showError(text("deleted.tooLarge", DeletedValues.MAX_RESTORE_MIB));
             return;
         }
-        refuse("");
+        showError("");
         setBusy(true);
         IntConsumer progress = count -> page.context()
                 .background()
@@ -238,7 +238,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
         restoring.request(
                 () -> DeletedValues.read(revisions, wanted, progress),
                 this::valuesRead,
-                failure -> notRestored(text("deleted.failed", PastValueView.sentence(page, failure))));
+                failure -> notRestored(text("deleted.failed", PastValueView.messageText(page, failure))));
     }
 
     private void valuesRead(Optional<List<KeyNode>> values) {
@@ -253,7 +253,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private void notRestored(String reason) {
         setBusy(false);
         showSummary();
-        refuse(reason);
+        showError(reason);
     }
 
     private void setBusy(boolean isBusy) {

@@ -39,25 +39,25 @@ public final class HistoryCommands {
 
     public void register(CommandTable table) {
         table.on(AppCommand.HISTORY, this::showVersions)
-                .on(AppCommand.DELETED, () -> showDeleted(cluster.chosenDirectory()))
+                .on(AppCommand.DELETED, () -> showDeleted(cluster.selectedDirectory()))
                 .on(AppCommand.BROWSE_REVISION, this::browse);
     }
 
     /** Whether the cluster provides key history. */
-    public boolean isKept() {
+    public boolean isAvailable() {
         return cluster.session().past().isPresent();
     }
 
     /** Shows the selected key's versions or, for a directory, its deleted keys. */
     private void showVersions() {
-        Optional<Key> chosen = cluster.keys().selectedProperty().get();
-        if (chosen.filter(path -> !cluster.isDirectory(path)).isEmpty()) {
-            showDeleted(cluster.chosenDirectory());
+        Optional<Key> selected = cluster.keys().selectedProperty().get();
+        if (selected.filter(path -> !cluster.isDirectory(path)).isEmpty()) {
+            showDeleted(cluster.selectedDirectory());
             return;
         }
-        Key key = chosen.get();
+        Key key = selected.get();
         withHistory((past, revisions) -> {
-            JournaledKeys keys = access.together(new TaskLabel(Activity.RESTORE, key.toString()));
+            JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
             new HistoryDialog(page, key, past, revisions, keys, () -> {
                         operations.done(page.text("history.done", key), keys.number());
                         cluster.keys().reveal(key);

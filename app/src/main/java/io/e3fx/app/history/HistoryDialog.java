@@ -38,7 +38,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final KeyAccess access;
     private final PageContext context;
     private final boolean isSnapshot;
-    private final Runnable broughtBack;
+    private final Runnable onRestored;
     private final ListView<Event> changes = list("past-changes", "history.accessible", this::line, HistoryDialog::icon);
     private final TextArea value = new FormArea();
     private final ComparisonView comparison;
@@ -48,15 +48,15 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
      * Starts reading the versions.
      *
      * @param access writes the restored version
-     * @param broughtBack called after a successful restore
+     * @param onRestored called after a successful restore
      */
-    HistoryDialog(Page page, Key key, PastKeys past, PastRevisions revisions, KeyAccess access, Runnable broughtBack) {
+    HistoryDialog(Page page, Key key, PastKeys past, PastRevisions revisions, KeyAccess access, Runnable onRestored) {
         super(page, "history", key, maxRevisions -> past.versions(key, maxRevisions));
         this.key = key;
         this.access = access;
         this.context = page.context();
         this.isSnapshot = page.cluster().session().snapshot().isPresent();
-        this.broughtBack = broughtBack;
+        this.onRestored = onRestored;
         value.setId("past-value");
         value.setEditable(false);
         value.getStyleClass().add("code-input");
@@ -67,18 +67,18 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         comparison = new ComparisonView(context.background(), context.texts());
         comparison.getStyleClass().add("in-dialog");
         comparison.visibleProperty().bind(Bindings.isNotEmpty(changes.getItems()));
-        leaseNote = sentence(text("restore.lease"));
+        leaseNote = message(text("restore.lease"));
         Button browse = Nodes.button(
                 Icon.HISTORY,
                 text("history.browse"),
-                () -> chosen().ifPresent(
+                () -> selected().ifPresent(
                                 change -> browse(revisions, key, change.node().modRevision())),
                 Styles.SMALL);
         browse.setId("history-browse");
         browse.disableProperty()
                 .bind(changes.getSelectionModel().selectedItemProperty().isNull());
         content().getChildren().addAll(top, browse, comparison, leaseNote);
-        changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showChosen());
+        changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected());
         read();
     }
 
@@ -119,27 +119,27 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         comparison.close();
     }
 
-    private Optional<Event> chosen() {
+    private Optional<Event> selected() {
         return Optional.ofNullable(changes.getSelectionModel().getSelectedItem());
     }
 
-    private long chosenLease() {
-        return chosen().map(change -> change.node().lease()).orElse(0L);
+    private long selectedLease() {
+        return selected().map(change -> change.node().lease()).orElse(0L);
     }
 
     private Event now() {
         return changes.getItems().getFirst();
     }
 
-    private void showChosen() {
-        Optional<Bytes> then = chosen().flatMap(change -> change.node().value());
+    private void showSelected() {
+        Optional<Bytes> then = selected().flatMap(change -> change.node().value());
         String shown = then.map(bytes ->
-                        ByteKind.readable(bytes, chosen().orElseThrow().node().modRevision()))
+                        ByteKind.readable(bytes, selected().orElseThrow().node().modRevision()))
                 .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
-        action().setDisable(isSnapshot || then.isEmpty() || chosen().equals(Optional.of(now())));
-        Nodes.show(leaseNote, chosenLease() != 0 && now().action().isRemoval());
-        if (chosen().isPresent()) {
+        action().setDisable(isSnapshot || then.isEmpty() || selected().equals(Optional.of(now())));
+        Nodes.show(leaseNote, selectedLease() != 0 && now().action().isRemoval());
+        if (selected().isPresent()) {
             comparison.show(
                     text(
                             now().action().isRemoval() ? "history.difference.gone" : "history.difference",
@@ -151,33 +151,33 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     @Override
     protected void send() {
-        Bytes old = chosen().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
-        long lease = chosenLease();
+        Bytes old = selected().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
+        long lease = selectedLease();
         long newest = now().node().modRevision();
         boolean isGone = now().action().isRemoval();
-        refuse("");
+        showError("");
         action().setDisable(true);
         context.background()
                 .run(
                         () -> isGone
                                 ? access.restore(key, old, lease)
                                 : access.save(key, old, new Ttl.Unchanged(Optional.empty()), newest),
-                        this::answered);
+                        this::handleResult);
     }
 
-    private void answered(WriteOutcome result) {
+    private void handleResult(WriteOutcome result) {
         switch (result) {
             case WriteOutcome.Applied _ -> {
                 close();
-                broughtBack.run();
+                onRestored.run();
             }
             case WriteOutcome.Conflict _ -> {
-                refuse(text("history.conflict"));
+                showError(text("history.conflict"));
                 read();
             }
             case WriteOutcome.Rejected(var problem) ->
-                refuse(context.sentences().apply(problem));
-            case WriteOutcome.Unknown _ -> refuse(text("problem.unknown"));
+                showError(context.failureMessages().apply(problem));
+            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
         }
     }
 }

@@ -36,8 +36,8 @@ abstract class PastDialog<R> extends RequestDialog {
     private final Page page;
     private final Reading<R> reading;
     private final Latest latest;
-    private final Label sentence = sentence("");
-    private final Button further = Nodes.button(Icon.HISTORY, "", this::lookFurther, Styles.SMALL);
+    private final Label message = message("");
+    private final Button further = Nodes.button(Icon.HISTORY, "", this::searchFurther, Styles.SMALL);
     private long maxRevisions = KeyHistory.DEFAULT_REVISIONS;
 
     /**
@@ -56,13 +56,13 @@ abstract class PastDialog<R> extends RequestDialog {
         this.page = page;
         this.reading = reading;
         latest = new Latest(page.context().background());
-        sentence.setId("past-sentence");
+        message.setId("past-sentence");
         further.setId("past-further");
         further.setTooltip(new Tooltip(text("past.further.cost")));
         Label title = Nodes.label(path.toString(), "dialog-path");
         title.setWrapText(true);
         content().getStyleClass().add("past");
-        content().getChildren().addAll(title, sentence, further);
+        content().getChildren().addAll(title, message, further);
         action().setDisable(true);
         widen();
         onClosed(this::end);
@@ -70,14 +70,14 @@ abstract class PastDialog<R> extends RequestDialog {
 
     /** Starts a search, and cancels the one in progress. */
     final void read() {
-        sentence.setText(text("past.reading"));
-        Nodes.show(sentence, true);
+        message.setText(text("past.reading"));
+        Nodes.show(message, true);
         Nodes.show(further, false);
         long revisions = maxRevisions;
         latest.request(() -> reading.read(revisions), this::show, this::showProblem);
     }
 
-    private void lookFurther() {
+    private void searchFurther() {
         maxRevisions = KeyHistory.further(maxRevisions);
         firstFocus().requestFocus();
         read();
@@ -94,16 +94,16 @@ abstract class PastDialog<R> extends RequestDialog {
      */
     final void showCoverage(String about, KeyHistory.Coverage coverage, boolean isCut) {
         Texts texts = page.context().texts();
-        sentence.setText(texts.join(about, CoverageTexts.sentence(coverage, texts)));
-        Nodes.show(sentence, !sentence.getText().isEmpty());
+        message.setText(texts.join(about, CoverageTexts.message(coverage, texts)));
+        Nodes.show(message, !message.getText().isEmpty());
         further.setText(CoverageTexts.action(coverage, texts));
         Nodes.show(further, !isCut && !coverage.isExhaustive());
         fit();
     }
 
     private void showProblem(EtcdException problem) {
-        Nodes.show(sentence, false);
-        refuse(page.context().sentences().apply(problem));
+        Nodes.show(message, false);
+        showError(page.context().failureMessages().apply(problem));
         action().setDisable(true);
     }
 

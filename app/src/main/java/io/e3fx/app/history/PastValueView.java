@@ -45,24 +45,24 @@ final class PastValueView extends StackPane implements AutoCloseable {
     }
 
     /** Why a value could not be read. */
-    static String sentence(Page page, EtcdException problem) {
+    static String messageText(Page page, EtcdException problem) {
         return problem.is(Reason.COMPACTED)
                 ? page.text("past.compacted")
-                : page.context().sentences().apply(problem);
+                : page.context().failureMessages().apply(problem);
     }
 
     void show(PastValue state) {
         Nodes.show(found, false);
         Nodes.show(message, true);
         switch (state) {
-            case PastValue.None _ -> message.say(Icon.KEY, page.text("past.value.none"), "");
-            case PastValue.Loading _ -> message.say(Icon.STARTING, page.text("tree.loading"), "");
-            case PastValue.Missing(var key) -> message.say(Icon.INFO, page.text("past.value.missing"), key.toString());
+            case PastValue.None _ -> message.display(Icon.KEY, page.text("past.value.none"), "");
+            case PastValue.Loading _ -> message.display(Icon.STARTING, page.text("tree.loading"), "");
+            case PastValue.Missing(var key) -> message.display(Icon.INFO, page.text("past.value.missing"), key.toString());
             case PastValue.Failed(var problem) ->
-                message.say(Icon.WARNING, page.text("past.value.failed"), sentence(page, problem));
+                message.display(Icon.WARNING, page.text("past.value.failed"), messageText(page, problem));
             case PastValue.Found(KeyNode node)
             when node.isDirectory() ->
-                message.say(
+                message.display(
                         Icon.DIRECTORY,
                         page.text("details.directory"),
                         node.key().toString());

@@ -51,7 +51,7 @@ final class RevisionDialog {
         this.page = page;
         PageContext context = page.context();
         model = new RevisionViewModel(
-                revisions, page.cluster().keys().top(), start, context.background(), context.sentences());
+                revisions, page.cluster().keys().top(), start, context.background(), context.failureMessages());
         invalid = Nodes.label(page.text("revision.invalid"), "field-problem");
         previous = Nodes.iconButton(Icon.CHEVRON_LEFT, page.text("revision.previous"), () -> model.step(-1));
         next = Nodes.iconButton(Icon.CHEVRON_RIGHT, page.text("revision.next"), () -> model.step(1));
@@ -113,28 +113,28 @@ final class RevisionDialog {
         Nodes.show(split, state instanceof State.Shown);
         Nodes.show(message, !split.isVisible());
         switch (state) {
-            case State.Loading _ -> message.say(Icon.STARTING, page.text("tree.loading"), "");
+            case State.Loading _ -> message.display(Icon.STARTING, page.text("tree.loading"), "");
             case State.Shown shown -> showTree(shown);
             case State.Compacted(var _, long oldest) ->
-                message.say(
+                message.display(
                         Icon.WARNING,
                         page.text("revision.compacted", number),
                         page.text("revision.compacted.sentence", Texts.number(oldest)),
                         openButton("revision.open", oldest));
             case State.Future(var _, long current) ->
-                message.say(
+                message.display(
                         Icon.WARNING,
                         page.text("revision.future", number),
                         page.text("revision.future.sentence", Texts.number(current)),
                         openButton("revision.open", current));
             case State.Failed(long failed, var problem) ->
-                message.say(
+                message.display(
                         Icon.ERROR,
                         page.text("revision.failed"),
-                        page.context().sentences().apply(problem),
+                        page.context().failureMessages().apply(problem),
                         openButton("revision.retry", failed));
         }
-        banner.say(
+        banner.display(
                 Banner.Tone.WARNING,
                 state instanceof State.Shown ? page.text("revision.banner", number) : page.text("revision.notLive"),
                 state instanceof State.Shown shown

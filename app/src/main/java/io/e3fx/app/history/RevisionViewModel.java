@@ -8,7 +8,7 @@ import io.e3fx.app.session.PastRevisions.Availability;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +47,7 @@ final class RevisionViewModel implements AutoCloseable {
     private final PastRevisions revisions;
     private final Key top;
     private final Background background;
-    private final Function<EtcdException, String> sentences;
+    private final Function<EtcdException, String> failureMessages;
     private final Latest checking;
     private final Latest reading;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Loading(0));
@@ -67,11 +67,11 @@ final class RevisionViewModel implements AutoCloseable {
             Key top,
             Key start,
             Background background,
-            Function<EtcdException, String> sentences) {
+            Function<EtcdException, String> failureMessages) {
         this.revisions = revisions;
         this.top = top;
         this.background = background;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         checking = new Latest(background);
         reading = new Latest(background);
         selected = Optional.of(start);
@@ -142,7 +142,7 @@ final class RevisionViewModel implements AutoCloseable {
 
     private void show(long revision, long current) {
         KeyAccess keys = revisions.keysAt(revision);
-        KeyTreeViewModel tree = new KeyTreeViewModel(top, false, keys, background, sentences);
+        KeyTreeViewModel tree = new KeyTreeViewModel(top, false, keys, background, failureMessages);
         tree.onReadFailure(failure -> background.mailbox().post(() -> readFailed(revision, failure)));
         tree.select(selected);
         change(new State.Shown(revision, current, tree));
@@ -194,7 +194,7 @@ final class RevisionViewModel implements AutoCloseable {
 
     /** After a rejected read, the cluster may have been compacted, or restored from an older snapshot. */
     private void readFailed(long revision, EtcdException failure) {
-        if (failure instanceof RefusedException
+        if (failure instanceof RejectedException
                 && state.get() instanceof State.Shown shown
                 && shown.revision() == revision) {
             check(revision, Duration.ZERO);

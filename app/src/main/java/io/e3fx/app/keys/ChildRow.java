@@ -27,8 +27,8 @@ final class ChildRow extends ColumnsLine {
     private final Node key = Icon.KEY.view();
     private final Node directory = Icon.DIRECTORY.view();
     private Optional<TreeEntry> shown = Optional.empty();
-    private int place;
-    private boolean isChosen;
+    private int index;
+    private boolean isSelected;
 
     ChildRow(Texts texts, InstantSource clock) {
         super("child-row");
@@ -37,14 +37,14 @@ final class ChildRow extends ColumnsLine {
         setAccessibleRole(AccessibleRole.LIST_ITEM);
     }
 
-    void show(TreeEntry entry, int newPlace, boolean isNowChosen) {
+    void show(TreeEntry entry, int newIndex, boolean isNowSelected) {
         shown = Optional.of(entry);
-        place = newPlace;
-        isChosen = isNowChosen;
-        pseudoClassStateChanged(SELECTED, isChosen);
+        index = newIndex;
+        isSelected = isNowSelected;
+        pseudoClassStateChanged(SELECTED, isSelected);
         name.setText(entry.name());
         name.setGraphic(entry.isDirectory() ? directory : key);
-        value().setText(entry.glance());
+        value().setText(entry.valuePreview());
         Optional<String> time = entry.expiration().map(end -> Durations.text(Duration.between(clock.instant(), end)));
         ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
         modified.setText(entry.hasIndexes() ? Texts.number(entry.modRevision()) : "");
@@ -52,23 +52,23 @@ final class ChildRow extends ColumnsLine {
                 "directory.row.accessible",
                 texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
                 entry.name(),
-                entry.glance(),
-                KeyCell.spokenTtl(texts, entry, time.orElse(""))));
+                entry.valuePreview(),
+                KeyCell.accessibleTtl(texts, entry, time.orElse(""))));
     }
 
     Optional<TreeEntry> entry() {
         return shown;
     }
 
-    boolean isChosen() {
-        return isChosen;
+    boolean isSelected() {
+        return isSelected;
     }
 
     @Override
     public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
-            case INDEX -> place;
-            case SELECTED -> isChosen;
+            case INDEX -> index;
+            case SELECTED -> isSelected;
             default -> super.queryAccessibleAttribute(attribute, parameters);
         };
     }

@@ -21,8 +21,8 @@ final class ChildTable extends LineFlow<ChildRow> {
     private final Consumer<Key> open;
     private final UnaryOperator<TreeEntry> complete;
     private Children children = Children.none();
-    private Optional<Key> chosen = Optional.empty();
-    private ColumnWidths columns = ColumnWidths.styled();
+    private Optional<Key> selected = Optional.empty();
+    private ColumnWidths columns = ColumnWidths.defaults();
 
     ChildTable(Texts texts, InstantSource clock, Consumer<Key> open, UnaryOperator<TreeEntry> complete) {
         this.texts = texts;
@@ -35,13 +35,13 @@ final class ChildTable extends LineFlow<ChildRow> {
         setAccessibleText(texts.get("directory.accessible"));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
-        addEventHandler(MouseEvent.MOUSE_PRESSED, press -> choose(placeAt(press.getY())));
+        addEventHandler(MouseEvent.MOUSE_PRESSED, press -> select(indexAt(press.getY())));
     }
 
     void show(Children next) {
         Children before = children;
         children = next;
-        linesChanged(before.size(), place -> next.indexOf(before.get(place).key()));
+        linesChanged(before.size(), index -> next.indexOf(before.get(index).key()));
     }
 
     void use(ColumnWidths next) {
@@ -69,23 +69,23 @@ final class ChildTable extends LineFlow<ChildRow> {
     }
 
     @Override
-    protected void fill(ChildRow row, int place) {
-        TreeEntry entry = complete.apply(children.get(place));
+    protected void fill(ChildRow row, int index) {
+        TreeEntry entry = complete.apply(children.get(index));
         row.use(columns);
-        row.show(entry, place, chosen.filter(entry.key()::equals).isPresent());
+        row.show(entry, index, selected.filter(entry.key()::equals).isPresent());
     }
 
     @Override
     public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return attribute == AccessibleAttribute.FOCUS_ITEM
-                ? cells().stream().filter(ChildRow::isChosen).findFirst().orElse(null)
+                ? cells().stream().filter(ChildRow::isSelected).findFirst().orElse(null)
                 : super.queryAccessibleAttribute(attribute, parameters);
     }
 
-    private void choose(int place) {
-        if (place < children.size()) {
-            chosen = Optional.of(children.get(place).key());
-            bringIntoSight(place);
+    private void select(int index) {
+        if (index < children.size()) {
+            selected = Optional.of(children.get(index).key());
+            scrollIntoView(index);
             layout();
             notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
         }
@@ -93,22 +93,22 @@ final class ChildTable extends LineFlow<ChildRow> {
 
     private void step(int from, int to) {
         if (!children.isEmpty()) {
-            choose(from < 0 ? 0 : Math.clamp(to, 0, children.size() - 1));
+            select(from < 0 ? 0 : Math.clamp(to, 0, children.size() - 1));
         }
     }
 
     private void pressed(KeyEvent press) {
-        int place = chosen.map(children::indexOf).orElse(-1);
+        int index = selected.map(children::indexOf).orElse(-1);
         switch (press.getCode()) {
-            case UP -> step(place, place - 1);
-            case DOWN -> step(place, place + 1);
-            case PAGE_UP -> step(place, place - inSight());
-            case PAGE_DOWN -> step(place, place + inSight());
+            case UP -> step(index, index - 1);
+            case DOWN -> step(index, index + 1);
+            case PAGE_UP -> step(index, index - visibleLineCount());
+            case PAGE_DOWN -> step(index, index + visibleLineCount());
             case HOME -> step(0, 0);
             case END -> step(0, Integer.MAX_VALUE);
             case ENTER -> {
-                if (place >= 0) {
-                    open.accept(children.get(place).key());
+                if (index >= 0) {
+                    open.accept(children.get(index).key());
                 }
             }
             default -> {
@@ -119,9 +119,9 @@ final class ChildTable extends LineFlow<ChildRow> {
     }
 
     private void clicked(MouseEvent click) {
-        int place = placeAt(click.getY());
-        if (click.getClickCount() == 2 && place < children.size()) {
-            open.accept(children.get(place).key());
+        int index = indexAt(click.getY());
+        if (click.getClickCount() == 2 && index < children.size()) {
+            open.accept(children.get(index).key());
         }
     }
 }

@@ -52,8 +52,8 @@ public final class Children {
         return keys.size();
     }
 
-    public TreeEntry get(int place) {
-        return place < directories.size() ? directories.get(place) : keys.get(place - directories.size());
+    public TreeEntry get(int index) {
+        return index < directories.size() ? directories.get(index) : keys.get(index - directories.size());
     }
 
     public Optional<TreeEntry> find(Key key) {
@@ -62,9 +62,9 @@ public final class Children {
 
     /** Returns the index of the entry with this full path, or a negative number if there is none. */
     public int indexOf(Key key) {
-        int place = directories.indexOf(key);
-        if (place >= 0) {
-            return place;
+        int index = directories.indexOf(key);
+        if (index >= 0) {
+            return index;
         }
         int among = keys.indexOf(key);
         return among < 0 ? -1 : directories.size() + among;

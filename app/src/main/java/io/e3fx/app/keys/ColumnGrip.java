@@ -89,7 +89,7 @@ final class ColumnGrip extends Region {
     }
 
     private void set(double width) {
-        resize.accept(Math.max(ColumnWidths.LEAST, Math.min(width, names.most(column))));
+        resize.accept(Math.max(ColumnWidths.MIN_WIDTH, Math.min(width, names.maxColumnWidth(column))));
         notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
     }
 
@@ -132,8 +132,8 @@ final class ColumnGrip extends Region {
     public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
             case VALUE -> width();
-            case MIN_VALUE -> ColumnWidths.LEAST;
-            case MAX_VALUE -> names.most(column);
+            case MIN_VALUE -> ColumnWidths.MIN_WIDTH;
+            case MAX_VALUE -> names.maxColumnWidth(column);
             case ORIENTATION -> Orientation.HORIZONTAL;
             default -> super.queryAccessibleAttribute(attribute, parameters);
         };

@@ -75,15 +75,15 @@ final class ColumnHeader extends HBox {
 
     /** Restores the stylesheet's column widths. */
     void reset() {
-        columns.set(ColumnWidths.styled());
+        columns.set(ColumnWidths.defaults());
     }
 
     private double fitting(Column column) {
         return DoubleStream.concat(
-                        DoubleStream.of(names.fitting(column)),
-                        table.cells().stream().mapToDouble(row -> row.fitting(column)))
+                        DoubleStream.of(names.contentWidth(column)),
+                        table.cells().stream().mapToDouble(row -> row.contentWidth(column)))
                 .max()
-                .orElse(ColumnWidths.LEAST);
+                .orElse(ColumnWidths.MIN_WIDTH);
     }
 
     /** The header line, which positions the resize handles at its column edges. */

@@ -13,10 +13,10 @@ import java.util.Optional;
 public record ColumnWidths(Map<Column, Double> widths) {
 
     /** Enough for a three-letter name. */
-    static final double LEAST = 40;
+    static final double MIN_WIDTH = 40;
 
     /** A column wider than any screen is useless, and could not be dragged back. */
-    static final double MOST = 4_000;
+    static final double MAX_WIDTH = 4_000;
 
     /** A resizable column. */
     public enum Column {
@@ -29,14 +29,14 @@ public record ColumnWidths(Map<Column, Double> widths) {
         EnumMap<Column, Double> bounded = new EnumMap<>(Column.class);
         widths.forEach((column, width) -> {
             if (Double.isFinite(width)) {
-                bounded.put(column, Math.clamp(width, LEAST, MOST));
+                bounded.put(column, Math.clamp(width, MIN_WIDTH, MAX_WIDTH));
             }
         });
         widths = Map.copyOf(bounded);
     }
 
     /** The default widths, which come from the stylesheet. */
-    public static ColumnWidths styled() {
+    public static ColumnWidths defaults() {
         return new ColumnWidths(Map.of());
     }
 

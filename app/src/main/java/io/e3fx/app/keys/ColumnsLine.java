@@ -17,7 +17,7 @@ class ColumnsLine extends HBox {
     private final Label value = Nodes.label("", "child-value");
     private final Label ttl = Nodes.label("", "child-number");
     private final Label modified = Nodes.label("", "child-number");
-    private ColumnWidths columns = ColumnWidths.styled();
+    private ColumnWidths columns = ColumnWidths.defaults();
 
     ColumnsLine(String styleClass) {
         getStyleClass().add(styleClass);
@@ -44,7 +44,7 @@ class ColumnsLine extends HBox {
     }
 
     /** The width that the column needs to show this line's content in full. */
-    final double fitting(Column column) {
+    final double contentWidth(Column column) {
         Label label = label(column);
         Text text = new Text(label.getText());
         text.setFont(label.getFont());
@@ -55,18 +55,18 @@ class ColumnsLine extends HBox {
     }
 
     /** The largest width for the column that still leaves the value column its minimum. */
-    final double most(Column column) {
+    final double maxColumnWidth(Column column) {
         double spare = Math.max(0, value.getWidth() - value.minWidth(-1));
-        return Math.min(ColumnWidths.MOST, label(column).getWidth() + spare);
+        return Math.min(ColumnWidths.MAX_WIDTH, label(column).getWidth() + spare);
     }
 
     @Override
     protected void layoutChildren() {
         double left = snappedLeftInset();
-        double room = getWidth() - left - snappedRightInset() - 3 * getSpacing();
+        double available = getWidth() - left - snappedRightInset() - 3 * getSpacing();
         double ttlWidth = width(Column.TTL);
         double modifiedWidth = width(Column.MODIFIED);
-        double shared = Math.max(0, room - ttlWidth - modifiedWidth);
+        double shared = Math.max(0, available - ttlWidth - modifiedWidth);
         double preferred = name.prefWidth(-1);
         double styled = preferred + (shared - preferred - value.prefWidth(-1)) / 2;
         double wanted = columns.width(Column.NAME).orElse(styled);

@@ -19,7 +19,7 @@ final class DirectoryContents {
     private final DirectoryLoads loads;
 
     /** Placeholder rows for directories that were not loaded. */
-    private final Map<Key, TreeRow> remarks = new HashMap<>();
+    private final Map<Key, TreeRow> placeholders = new HashMap<>();
 
     DirectoryContents(Key top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
         this.top = top;
@@ -29,20 +29,20 @@ final class DirectoryContents {
     }
 
     /** Shows a placeholder row instead of the directory's children. */
-    void remark(Key directory, TreeRow remark) {
-        remarks.put(directory, remark);
+    void placeholder(Key directory, TreeRow placeholder) {
+        placeholders.put(directory, placeholder);
     }
 
-    void forgetRemark(Key directory) {
-        remarks.remove(directory);
+    void clearPlaceholder(Key directory) {
+        placeholders.remove(directory);
     }
 
-    void forgetRemarks() {
-        remarks.clear();
+    void clearPlaceholders() {
+        placeholders.clear();
     }
 
-    Set<Key> remarked() {
-        return Set.copyOf(remarks.keySet());
+    Set<Key> withPlaceholders() {
+        return Set.copyOf(placeholders.keySet());
     }
 
     /** The children of a directory that are shown; absent while they are not known. */
@@ -50,7 +50,7 @@ final class DirectoryContents {
         Optional<Children> all = tree.get().directory(directory).map(KeyTree.Directory::children);
         return filtering
                 .result()
-                .map(result -> result.left().children().getOrDefault(directory, Children.none()))
+                .map(result -> result.matched().children().getOrDefault(directory, Children.none()))
                 .filter(_ -> all.isPresent())
                 .or(() -> all);
     }
@@ -58,8 +58,8 @@ final class DirectoryContents {
     /** Returns the rows directly under the directory. */
     TreeLines.Contents below(Key directory) {
         Optional<Children> shown = shown(directory);
-        if (remarks.containsKey(directory)) {
-            return new TreeLines.Contents(Children.none(), Optional.ofNullable(remarks.get(directory)));
+        if (placeholders.containsKey(directory)) {
+            return new TreeLines.Contents(Children.none(), Optional.ofNullable(placeholders.get(directory)));
         }
         if (shown.isEmpty()) {
             return TreeLines.Contents.of(unknown(directory));
@@ -75,7 +75,7 @@ final class DirectoryContents {
     }
 
     private TreeRow.Reason filteredReason() {
-        return filtering.result().filter(result -> result.left().unread() > 0).isPresent()
+        return filtering.result().filter(result -> result.matched().unread() > 0).isPresent()
                 ? TreeRow.Reason.FILTERED_SO_FAR
                 : TreeRow.Reason.FILTERED;
     }

@@ -26,10 +26,10 @@ import javafx.util.Subscription;
 final class DirectoryLoads {
 
     /** Limits concurrent reads, to spare the cluster for its other clients. */
-    static final int MOST_AT_ONCE = 4;
+    static final int MAX_IN_FLIGHT = 4;
 
     /** A directory with more children is not shown: two million entries take about 400 MB. */
-    static final int MOST_CHILDREN = 2_000_000;
+    static final int MAX_CHILDREN = 2_000_000;
 
     private static final long PROGRESS_NANOS = 100_000_000;
 
@@ -52,7 +52,7 @@ final class DirectoryLoads {
     private final Deque<Key> waiting = new ArrayDeque<>();
 
     /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
-    private final Set<Key> overtaken = new HashSet<>();
+    private final Set<Key> stale = new HashSet<>();
 
     DirectoryLoads(
             TreeSource access,
@@ -68,7 +68,7 @@ final class DirectoryLoads {
     }
 
     /** Puts the directory at the front of the queue. */
-    void soon(Key directory) {
+    void enqueueFirst(Key directory) {
         if (!running.containsKey(directory)) {
             waiting.remove(directory);
             waiting.addFirst(directory);
@@ -78,7 +78,7 @@ final class DirectoryLoads {
     }
 
     /** Puts the directories at the end of the queue. */
-    void later(Set<Key> directories) {
+    void enqueueLast(Set<Key> directories) {
         for (Key directory : directories) {
             if (progress.putIfAbsent(directory, new Progress(0, 0)) == null) {
                 waiting.addLast(directory);
@@ -88,8 +88,8 @@ final class DirectoryLoads {
     }
 
     /** Marks the in-flight reads as stale, so that they are repeated when they finish. */
-    void overtake() {
-        overtaken.addAll(running.keySet());
+    void markStale() {
+        stale.addAll(running.keySet());
     }
 
     /** Cancels and repeats the in-flight reads, which could otherwise run until their timeout. */
@@ -99,7 +99,7 @@ final class DirectoryLoads {
             waiting.addFirst(directory);
         });
         running.clear();
-        overtaken.clear();
+        stale.clear();
         startWaiting();
     }
 
@@ -107,7 +107,7 @@ final class DirectoryLoads {
     boolean cancel(Key directory) {
         boolean was = progress.remove(directory) != null;
         waiting.remove(directory);
-        overtaken.remove(directory);
+        stale.remove(directory);
         Subscription task = running.remove(directory);
         if (task != null) {
             task.unsubscribe();
@@ -127,7 +127,7 @@ final class DirectoryLoads {
     }
 
     private void startWaiting() {
-        while (running.size() < MOST_AT_ONCE && !waiting.isEmpty()) {
+        while (running.size() < MAX_IN_FLIGHT && !waiting.isEmpty()) {
             Key directory = waiting.removeFirst();
             Collector collector = new Collector(directory);
             running.put(directory, Subscription.EMPTY);
@@ -141,7 +141,7 @@ final class DirectoryLoads {
 
     private void finished(Key directory, Runnable report) {
         running.remove(directory);
-        if (overtaken.remove(directory)) {
+        if (stale.remove(directory)) {
             waiting.addFirst(directory);
         } else {
             progress.remove(directory);
@@ -176,7 +176,7 @@ final class DirectoryLoads {
 
         @Override
         public void child(KeyNode child) {
-            if (entries.size() < MOST_CHILDREN) {
+            if (entries.size() < MAX_CHILDREN) {
                 entries.add(TreeEntry.of(child));
             } else {
                 isTooMany = true;

@@ -6,7 +6,7 @@ import io.e3fx.app.fx.EmptyState;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Scheduler;
@@ -98,7 +98,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         children = new VBox(columnHeader, table);
         setCenter(new StackPane(children, empty));
         setBottom(footer);
-        Ticking ticking = new Ticking(clock, TICK, table::tick);
+        Ticker ticking = new Ticker(clock, TICK, table::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(model.subscribe((directories, _) -> {
@@ -154,9 +154,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Nodes.show(children, !now.isEmpty());
         Nodes.show(empty, now.isEmpty());
         if (loaded.isPresent()) {
-            empty.say(Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
+            empty.display(Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
         } else {
-            empty.say(Icon.STARTING, texts.get("tree.loading"), "");
+            empty.display(Icon.STARTING, texts.get("tree.loading"), "");
         }
     }
 

@@ -24,7 +24,7 @@ record Filter(String text) {
      * @param matches the number of matching keys and directories
      * @param unread the number of directories that were not searched because they are not loaded
      */
-    record Left(Map<Key, Children> children, Set<Key> leading, int matches, int unread) {}
+    record Matches(Map<Key, Children> children, Set<Key> leading, int matches, int unread) {}
 
     Filter {
         text = text.strip().toLowerCase(Locale.ROOT);
@@ -45,7 +45,7 @@ record Filter(String text) {
     record Span(int from, int to) {}
 
     /** Retains the matches, their descendants and their ancestors. Slow for a large tree. */
-    Left leave(KeyTree tree) {
+    Matches apply(KeyTree tree) {
         Map<Key, Children> left = new HashMap<>();
         Set<Key> leading = new HashSet<>();
         int[] matches = new int[1];
@@ -54,29 +54,29 @@ record Filter(String text) {
         for (Key directory : List.copyOf(tree.loadedDirectories()).reversed()) {
             Children all =
                     tree.directory(directory).map(KeyTree.Directory::children).orElse(Children.none());
-            boolean isInside = isInsideOfOneThatFits(directory);
+            boolean isInside = isInsideMatch(directory);
             Children shown = all.filter(entry -> {
-                boolean fits = fits(entry.key());
-                matches[0] += fits ? 1 : 0;
+                boolean isMatch = isMatch(entry.key());
+                matches[0] += isMatch ? 1 : 0;
                 boolean isUnread =
                         entry.isDirectory() && tree.directory(entry.key()).isEmpty();
                 unread[0] += isUnread ? 1 : 0;
-                return fits || isInside || leading.contains(entry.key());
+                return isMatch || isInside || leading.contains(entry.key());
             });
             left.put(directory, shown);
             if (!isInside && !shown.isEmpty()) {
                 leading.add(directory);
             }
         }
-        return new Left(left, leading, matches[0], unread[0]);
+        return new Matches(left, leading, matches[0], unread[0]);
     }
 
-    private boolean isInsideOfOneThatFits(Key directory) {
+    private boolean isInsideMatch(Key directory) {
         return !directory.isRoot()
-                && (fits(directory) || directory.ancestors().stream().skip(1).anyMatch(this::fits));
+                && (isMatch(directory) || directory.ancestors().stream().skip(1).anyMatch(this::isMatch));
     }
 
-    private boolean fits(Key key) {
+    private boolean isMatch(Key key) {
         return find((text.indexOf('/') >= 0 ? key.bytes() : key.name()).text(), text) >= 0;
     }
 

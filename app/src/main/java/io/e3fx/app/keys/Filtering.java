@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class Filtering {
 
     /** The applied filter and its matches. */
-    record Result(Filter filter, Filter.Left left) {}
+    record Result(Filter filter, Filter.Matches matched) {}
 
     private final Background background;
     private final Supplier<KeyTree> tree;
@@ -60,10 +60,10 @@ final class Filtering {
         isRunning = true;
         Filter filter = wanted;
         KeyTree from = tree.get();
-        background.run(() -> filter.leave(from), left -> {
+        background.run(() -> filter.apply(from), matched -> {
             isRunning = false;
             if (!wanted.isEmpty()) {
-                result = Optional.of(new Result(filter, left));
+                result = Optional.of(new Result(filter, matched));
                 changed.run();
             }
             if (isDue) {

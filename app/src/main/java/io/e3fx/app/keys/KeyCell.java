@@ -61,7 +61,7 @@ final class KeyCell extends HBox {
         /** Whether the current drag would drop into this directory. */
         boolean isDropTarget(Key id);
 
-        boolean isChosen(Key id);
+        boolean isSelected(Key id);
 
         /** Whether the keyboard cursor is on the line. */
         boolean isCursor(LineId id);
@@ -97,12 +97,12 @@ final class KeyCell extends HBox {
     private final Button cancel;
 
     /** Shows the full name when the label is truncated. */
-    private Optional<Tooltip> whole = Optional.empty();
+    private Optional<Tooltip> nameTooltip = Optional.empty();
 
     private Optional<TreeLine> shown = Optional.empty();
     private Optional<TreeEntry> entry = Optional.empty();
-    private int place;
-    private boolean isChosen;
+    private int index;
+    private boolean isSelected;
     private boolean isCursor;
 
     KeyCell(Texts texts, InstantSource clock, Host host) {
@@ -127,9 +127,9 @@ final class KeyCell extends HBox {
         HBox.setHgrow(preview, Priority.ALWAYS);
         cancel = Nodes.iconButton(Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
         cancel.setFocusTraversable(false);
-        before.textTruncatedProperty().subscribe(this::showWhole);
-        for (Node seldom : List.of(match, after, star, bell, draft, badge, cancel)) {
-            Nodes.show(seldom, false);
+        before.textTruncatedProperty().subscribe(this::updateTooltip);
+        for (Node optionalNode : List.of(match, after, star, bell, draft, badge, cancel)) {
+            Nodes.show(optionalNode, false);
         }
         Nodes.fill(name, before, match, after);
         Nodes.fill(this, indent, arrow, glyph, name, star, bell, draft, preview, badge, cancel);
@@ -141,8 +141,8 @@ final class KeyCell extends HBox {
         return shown;
     }
 
-    int place() {
-        return place;
+    int index() {
+        return index;
     }
 
     /** Whether the keyboard cursor is on this line. */
@@ -152,11 +152,11 @@ final class KeyCell extends HBox {
 
     /** Updates the time-dependent parts. */
     void refresh() {
-        shown.ifPresent(now -> show(now, place));
+        shown.ifPresent(now -> show(now, index));
     }
 
     /** Whether the cell shows a TTL countdown. */
-    boolean hasTime() {
+    boolean hasTtl() {
         return entry.flatMap(TreeEntry::expiration).isPresent();
     }
 
@@ -168,8 +168,8 @@ final class KeyCell extends HBox {
     @Override
     public Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
-            case INDEX -> place;
-            case SELECTED -> isChosen;
+            case INDEX -> index;
+            case SELECTED -> isSelected;
             case DISCLOSURE_LEVEL -> shown.map(TreeLine::depth).orElse(0);
             case LEAF ->
                 shown.filter(line -> line.state() != TreeLine.State.LEAF).isEmpty();
@@ -189,13 +189,13 @@ final class KeyCell extends HBox {
         }
     }
 
-    void show(TreeLine now, int newPlace) {
+    void show(TreeLine now, int newIndex) {
         shown = Optional.of(now);
         entry = now.row() instanceof TreeRow.Node node ? Optional.of(host.complete(node.entry())) : Optional.empty();
-        place = newPlace;
-        isChosen = now.isNode() && host.isChosen(now.key());
+        index = newIndex;
+        isSelected = now.isNode() && host.isSelected(now.key());
         isCursor = host.isCursor(now.id());
-        pseudoClassStateChanged(SELECTED, isChosen);
+        pseudoClassStateChanged(SELECTED, isSelected);
         pseudoClassStateChanged(CURSOR, isCursor);
         pseudoClassStateChanged(CHANGED, now.isNode() && host.isFlashing(now.key()));
         pseudoClassStateChanged(DROP_TARGET, now.isNode() && host.isDropTarget(now.key()));
@@ -207,14 +207,14 @@ final class KeyCell extends HBox {
         glyph.show(glyphOf(now));
         Nodes.show(cancel, now.row() instanceof TreeRow.Loading);
         Nodes.style(before, "remark", !now.isNode());
-        Nodes.style(badge, "ttl", hasTime());
+        Nodes.style(badge, "ttl", hasTtl());
         Nodes.show(draft, now.isNode() && host.hasDraft(now.key()));
         Nodes.show(star, now.isNode() && host.isBookmark(now.key()));
         Nodes.show(bell, now.isNode() && host.isWatched(now.key()));
         if (now.row() instanceof TreeRow.Node node) {
             showNode(now, node, entry.orElseThrow());
         } else {
-            showRemark(now.row());
+            showPlaceholder(now.row());
         }
     }
 
@@ -230,7 +230,7 @@ final class KeyCell extends HBox {
         int from = span.map(Filter.Span::from).orElse(shownName.length());
         int to = span.map(Filter.Span::to).orElse(shownName.length());
         showName(shownName.substring(0, from), shownName.substring(from, to), shownName.substring(to));
-        preview.setText(entry.glance());
+        preview.setText(entry.valuePreview());
         badge.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time.isEmpty() ? end : time);
         Nodes.show(badge, !badge.getText().isEmpty());
         setAccessibleText(texts.get(
@@ -238,7 +238,7 @@ final class KeyCell extends HBox {
                 texts.get(kind(now.state())),
                 shownName,
                 end.isEmpty() ? "" : texts.get("tree.line.count", end),
-                spokenTtl(texts, entry, time),
+                accessibleTtl(texts, entry, time),
                 host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
                 texts.get("tree.line.level", now.depth() + 1),
                 host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
@@ -247,7 +247,7 @@ final class KeyCell extends HBox {
     }
 
     /** The part of a row's accessible text that says when it expires. */
-    static String spokenTtl(Texts texts, TreeEntry entry, String time) {
+    static String accessibleTtl(Texts texts, TreeEntry entry, String time) {
         if (entry.hasUnknownTtl()) {
             return ", " + texts.get("details.lease");
         }
@@ -262,7 +262,7 @@ final class KeyCell extends HBox {
         };
     }
 
-    private void showRemark(TreeRow row) {
+    private void showPlaceholder(TreeRow row) {
         String title = switch (row) {
             case TreeRow.Loading loading
             when loading.bytes() > 0 ->
@@ -274,7 +274,7 @@ final class KeyCell extends HBox {
                     case FILTERED -> texts.get("tree.filtered");
                     case FILTERED_SO_FAR -> texts.get("tree.filtered.soFar");
                     case CANCELLED -> texts.get("tree.cancelled");
-                    case TOO_MANY -> texts.get("tree.tooMany", Texts.number(DirectoryLoads.MOST_CHILDREN));
+                    case TOO_MANY -> texts.get("tree.tooMany", Texts.number(DirectoryLoads.MAX_CHILDREN));
                 };
             case TreeRow.Unreadable _ -> texts.get("tree.unreadable");
             case TreeRow.Node node -> node.entry().name();
@@ -325,15 +325,15 @@ final class KeyCell extends HBox {
         after.setText(rest);
         Nodes.show(match, !found.isEmpty());
         Nodes.show(after, !rest.isEmpty());
-        whole.ifPresent(tip -> tip.setText(start + found + rest));
+        nameTooltip.ifPresent(tip -> tip.setText(start + found + rest));
     }
 
-    private void showWhole(boolean isCut) {
-        whole.ifPresent(tip -> Tooltip.uninstall(name, tip));
-        whole = isCut
+    private void updateTooltip(boolean isTruncated) {
+        nameTooltip.ifPresent(tip -> Tooltip.uninstall(name, tip));
+        nameTooltip = isTruncated
                 ? Optional.of(new Tooltip(before.getText() + match.getText() + after.getText()))
                 : Optional.empty();
-        whole.ifPresent(tip -> Tooltip.install(name, tip));
+        nameTooltip.ifPresent(tip -> Tooltip.install(name, tip));
     }
 
     private void toggleFrom(TreeLine.State state) {

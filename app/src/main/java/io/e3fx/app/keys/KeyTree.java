@@ -124,11 +124,11 @@ public final class KeyTree {
     }
 
     /** Returns the entries that expired before the given time but are still in the tree, up to the given limit. */
-    List<TreeEntry> expired(long beforeMillis, int most) {
+    List<TreeEntry> expired(long beforeMillis, int limit) {
         List<TreeEntry> expired = new ArrayList<>();
         for (Directory directory : directories.values()) {
             directory.children().forEachExpired(beforeMillis, entry -> {
-                if (expired.size() < most) {
+                if (expired.size() < limit) {
                     expired.add(entry);
                 }
             });
@@ -167,7 +167,7 @@ public final class KeyTree {
     public KeyTree reread(TreeEntry entry, long etcdIndex) {
         Key parent = entry.key().parent();
         Directory directory = directories.get(parent);
-        if (directory == null || isOvertaken(entry.key(), etcdIndex)) {
+        if (directory == null || isSuperseded(entry.key(), etcdIndex)) {
             return this;
         }
         Draft draft = new Draft(directories, keyCount);
@@ -182,7 +182,7 @@ public final class KeyTree {
 
     /** Removes an entry that was found missing at the given index. */
     public KeyTree missing(Key key, long etcdIndex) {
-        if (isOvertaken(key, etcdIndex)) {
+        if (isSuperseded(key, etcdIndex)) {
             return this;
         }
         Draft draft = new Draft(directories, keyCount);
@@ -218,15 +218,15 @@ public final class KeyTree {
             if (remembered.size() > REMEMBERED_EVENTS) {
                 remembered = remembered.minus(0);
             }
-            boolean isNews = false;
+            boolean isApplied = false;
             for (Key above : change.key().ancestors()) {
                 if (draft.apply(above, change)) {
                     touched.add(above);
-                    isNews = true;
+                    isApplied = true;
                 }
             }
             draft.dropStale(change);
-            if (isNews && !change.isRemoval()) {
+            if (isApplied && !change.isRemoval()) {
                 keys.add(change.key());
             }
         }
@@ -234,7 +234,7 @@ public final class KeyTree {
     }
 
     /** Whether an event after the given index affected the key or its descendants. */
-    private boolean isOvertaken(Key key, long etcdIndex) {
+    private boolean isSuperseded(Key key, long etcdIndex) {
         return recent.stream()
                 .anyMatch(change -> change.modRevision() > etcdIndex
                         && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));

@@ -2,7 +2,7 @@ package io.e3fx.app.keys;
 
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private final LinesPane list;
     private final Map<Key, Long> flashing = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
-    private final Ticking flashes;
+    private final Ticker flashes;
 
     private Consumer<Key> opener = _ -> {};
     private Optional<TreeDrag> drag = Optional.empty();
@@ -47,12 +47,12 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
         this.model = model;
         this.clock = clock;
-        this.flashes = new Ticking(clock, FLASH_TICK, this::endFlashes);
+        this.flashes = new Ticker(clock, FLASH_TICK, this::endFlashes);
         getStyleClass().add("key-tree");
         list = new LinesPane(() -> new KeyCell(texts, clock, new Cells()));
         list.setId("key-tree");
         list.setAccessibleText(texts.get("tree.accessible"));
-        list.addEventFilter(KeyEvent.KEY_PRESSED, new TreeKeys(model, list::inSight, this::openKey)::pressed);
+        list.addEventFilter(KeyEvent.KEY_PRESSED, new TreeKeyBindings(model, list::visibleLineCount, this::openKey)::pressed);
         setCenter(list);
         subscriptions.add(model.linesProperty().subscribe(list::show));
         subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));
@@ -61,7 +61,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.previews()
                 .add(new RowPreviews.Viewport(
                         () -> list.showingCells().stream().flatMap(cell -> cell.entry().stream()), list::refresh)));
-        Ticking ticking = new Ticking(clock, CLOCK_TICK, this::tick);
+        Ticker ticking = new Ticker(clock, CLOCK_TICK, this::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
         subscriptions.add(flashes::stop);
@@ -158,7 +158,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     /** Updates the TTL countdowns. */
     private void tick() {
         model.tick(clock.instant());
-        list.cells().stream().filter(KeyCell::hasTime).forEach(KeyCell::refresh);
+        list.cells().stream().filter(KeyCell::hasTtl).forEach(KeyCell::refresh);
     }
 
     private final class Cells implements KeyCell.Host {
@@ -174,7 +174,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public void stepTo(LineId id) {
             list.requestFocus();
-            model.choose(id, KeyTreeViewModel.Choice.ONLY);
+            model.selectLine(id, KeyTreeViewModel.SelectMode.ONLY);
         }
 
         @Override
@@ -182,11 +182,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
             list.requestFocus();
             boolean isChosen = line.isNode() && model.selectionProperty().get().contains(line.key());
             if (press.isShiftDown()) {
-                model.choose(line.id(), KeyTreeViewModel.Choice.EXTEND);
+                model.selectLine(line.id(), KeyTreeViewModel.SelectMode.EXTEND);
             } else if (press.isShortcutDown()) {
-                model.choose(line.id(), KeyTreeViewModel.Choice.TOGGLE);
+                model.selectLine(line.id(), KeyTreeViewModel.SelectMode.TOGGLE);
             } else if (!isChosen) {
-                model.choose(line.id(), KeyTreeViewModel.Choice.ONLY);
+                model.selectLine(line.id(), KeyTreeViewModel.SelectMode.ONLY);
             }
         }
 
@@ -198,7 +198,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
                 return;
             }
             if (click.isStillSincePress()) {
-                model.choose(line.id(), KeyTreeViewModel.Choice.ONLY);
+                model.selectLine(line.id(), KeyTreeViewModel.SelectMode.ONLY);
             }
             if (!line.isNode()) {
                 model.retry(line.row());
@@ -235,7 +235,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }
 
         @Override
-        public boolean isChosen(Key id) {
+        public boolean isSelected(Key id) {
             return model.selectionProperty().get().contains(id);
         }
 

@@ -37,7 +37,7 @@ public final class KeyTreeViewModel {
     }
 
     /** How selecting a line affects the existing selection. */
-    public enum Choice {
+    public enum SelectMode {
         /** Selects only this line. */
         ONLY,
         /** Adds the line to the selection, or removes it. */
@@ -47,13 +47,13 @@ public final class KeyTreeViewModel {
     }
 
     /** With more filter matches than this, their parent directories are not expanded automatically. */
-    static final int MOST_OPENED_MATCHES = 1000;
+    static final int MAX_EXPANDED_MATCHES = 1000;
 
     /** Rows that scroll out of view within this time are not loaded. */
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
     private final Key top;
-    private final Function<EtcdException, String> sentences;
+    private final Function<EtcdException, String> failureMessages;
     private final TreeSource source;
     private final DirectoryLoads loads;
     private final Rereads rereads;
@@ -62,7 +62,7 @@ public final class KeyTreeViewModel {
     private final DirectoryContents contents;
     private final ReadOnlyObjectWrapper<KeyTree> tree;
     private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
-    private final TreeSelection choosing = new TreeSelection();
+    private final TreeSelection selectionModel = new TreeSelection();
     private final StringProperty filter = new SimpleStringProperty("");
     private final ExpandedDirectories expanded = new ExpandedDirectories();
 
@@ -73,8 +73,8 @@ public final class KeyTreeViewModel {
     private final List<Listener> listeners = new ArrayList<>();
 
     /** A tree of all keys. */
-    KeyTreeViewModel(KeyAccess access, Background background, Function<EtcdException, String> sentences) {
-        this(Key.ROOT, true, access, background, sentences);
+    KeyTreeViewModel(KeyAccess access, Background background, Function<EtcdException, String> failureMessages) {
+        this(Key.ROOT, true, access, background, failureMessages);
     }
 
     /**
@@ -82,20 +82,20 @@ public final class KeyTreeViewModel {
      *
      * @param top the root of the displayed subtree
      * @param hasHiddenKeys whether listings and watches omit names that begin with an underscore
-     * @param sentences formats an error message
+     * @param failureMessages formats an error message
      */
     public KeyTreeViewModel(
             Key top,
             boolean hasHiddenKeys,
             KeyAccess access,
             Background background,
-            Function<EtcdException, String> sentences) {
+            Function<EtcdException, String> failureMessages) {
         tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
         this.top = top;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         source = new TreeSource(access);
         loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded, this::notLoaded);
-        rereads = new Rereads(source, background, tree::get, this::reread, directory -> loads.later(Set.of(directory)));
+        rereads = new Rereads(source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
         previews = new RowPreviews(
                 source,
                 background,
@@ -128,17 +128,17 @@ public final class KeyTreeViewModel {
 
     /** The most recently selected path, which is shown beside the tree. */
     public ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
-        return choosing.selectedProperty();
+        return selectionModel.selectedProperty();
     }
 
     /** The whole selection and the keyboard cursor. */
     public ReadOnlyObjectProperty<Selection> selectionProperty() {
-        return choosing.selectionProperty();
+        return selectionModel.selectionProperty();
     }
 
     /** The selected keys and directories that still exist, sorted by path. */
     public List<Key> selectedKeys() {
-        return tree.get().present(choosing.selectionProperty().get().keys());
+        return tree.get().present(selectionModel.selectionProperty().get().keys());
     }
 
     /**
@@ -179,17 +179,17 @@ public final class KeyTreeViewModel {
     }
 
     public void select(Optional<Key> key) {
-        choosing.select(key);
+        selectionModel.select(key);
     }
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
-    public void choose(LineId id, Choice how) {
-        choosing.choose(id, how, lines.get());
+    public void selectLine(LineId id, SelectMode how) {
+        selectionModel.selectLine(id, how, lines.get());
     }
 
     /** Selects all entries of the directory that contains the cursor. */
-    public void chooseSiblings() {
-        choosing.chooseSiblings(top, this::shown);
+    public void selectSiblings() {
+        selectionModel.selectSiblings(top, this::shown);
     }
 
     /** Selects a path and expands its ancestors. Hidden entries along the path are tracked from now on. */
@@ -199,7 +199,7 @@ public final class KeyTreeViewModel {
                 .toList();
         Stream.concat(above.stream(), Stream.of(key))
                 .filter(tree.get()::isHidden)
-                .forEach(rereads::know);
+                .forEach(rereads::track);
         above.forEach(this::open);
         select(Optional.of(key));
     }
@@ -223,8 +223,8 @@ public final class KeyTreeViewModel {
     }
 
     /** Retries the failed or cancelled load that a placeholder row reports. */
-    void retry(TreeRow remark) {
-        switch (remark) {
+    void retry(TreeRow placeholder) {
+        switch (placeholder) {
             case TreeRow.Unreadable unreadable -> reload(unreadable.path());
             case TreeRow.Nothing nothing when nothing.reason() == TreeRow.Reason.CANCELLED -> reload(nothing.path());
             case TreeRow.Nothing _, TreeRow.Loading _, TreeRow.Node _ -> {}
@@ -261,7 +261,7 @@ public final class KeyTreeViewModel {
     /** Collapses a directory, which stays loaded and up to date. */
     public void close(Key directory) {
         if (expanded.close(directory)) {
-            choosing.closed(directory);
+            selectionModel.closed(directory);
             showLines();
         }
     }
@@ -279,7 +279,7 @@ public final class KeyTreeViewModel {
             return false;
         }
         if (tree.get().directory(directory).isEmpty()) {
-            contents.remark(directory, new TreeRow.Nothing(directory, TreeRow.Reason.CANCELLED));
+            contents.placeholder(directory, new TreeRow.Nothing(directory, TreeRow.Reason.CANCELLED));
         }
         changed(Set.of(directory), Set.of());
         return true;
@@ -291,8 +291,8 @@ public final class KeyTreeViewModel {
     }
 
     public void reload(Key directory) {
-        contents.forgetRemark(directory);
-        loads.soon(directory);
+        contents.clearPlaceholder(directory);
+        loads.enqueueFirst(directory);
         changed(Set.of(directory), Set.of());
     }
 
@@ -303,12 +303,12 @@ public final class KeyTreeViewModel {
 
     /** Reloads all loaded directories. */
     public void reloadAll() {
-        Set<Key> directories = new HashSet<>(contents.remarked());
+        Set<Key> directories = new HashSet<>(contents.withPlaceholders());
         directories.addAll(tree.get().loadedDirectories());
         directories.add(top);
-        contents.forgetRemarks();
+        contents.clearPlaceholders();
         previews.invalidateAll();
-        loads.later(directories);
+        loads.enqueueLast(directories);
         changed(directories, Set.of());
     }
 
@@ -344,11 +344,11 @@ public final class KeyTreeViewModel {
                 case WatchUpdate.Changed changed -> events.add(changed.event());
                 case WatchUpdate.Reload _ -> {
                     events.clear();
-                    loads.overtake();
+                    loads.markStale();
                     reloadAfterGap();
                 }
                 case WatchUpdate.Live _ -> {
-                    loads.later(Set.copyOf(outdated));
+                    loads.enqueueLast(Set.copyOf(outdated));
                     updateFreshness();
                 }
                 case WatchUpdate.CatchingUp _, WatchUpdate.Stale _ -> {}
@@ -359,7 +359,7 @@ public final class KeyTreeViewModel {
             tree.set(step.tree());
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
-            if (tree.get().directory(top).isEmpty() && !contents.remarked().contains(top)) {
+            if (tree.get().directory(top).isEmpty() && !contents.withPlaceholders().contains(top)) {
                 ensureLoaded(top);
             }
         }
@@ -377,7 +377,7 @@ public final class KeyTreeViewModel {
         } else {
             tree.set(tree.get().reread(entry, entry.modRevision()));
             if (tree.get().isHidden(entry.key())) {
-                rereads.know(entry.key());
+                rereads.track(entry.key());
             }
         }
         closeGone(entry.key().parent());
@@ -400,11 +400,11 @@ public final class KeyTreeViewModel {
     }
 
     private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
-        contents.forgetRemark(directory);
+        contents.clearPlaceholder(directory);
         outdated.remove(directory);
         Lookup lookup = loaded.lookup();
         if (lookup.node().isPresent() && loaded.isTooMany()) {
-            contents.remark(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+            contents.placeholder(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
         } else if (lookup.node().filter(KeyNode::isDirectory).isPresent()) {
             tree.set(tree.get().loaded(directory, loaded.children(), lookup.revision()));
             closeGone(directory);
@@ -416,9 +416,9 @@ public final class KeyTreeViewModel {
     }
 
     private void notLoaded(Key directory, EtcdException failure) {
-        contents.forgetRemark(directory);
+        contents.clearPlaceholder(directory);
         if (tree.get().directory(directory).isEmpty()) {
-            contents.remark(directory, new TreeRow.Unreadable(directory, sentences.apply(failure)));
+            contents.placeholder(directory, new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
         }
         changedWithParent(directory);
     }
@@ -444,9 +444,9 @@ public final class KeyTreeViewModel {
     private void filtered() {
         expanded.openForFilter(filtering
                 .result()
-                .map(Filtering.Result::left)
-                .filter(left -> left.matches() <= MOST_OPENED_MATCHES)
-                .map(Filter.Left::leading)
+                .map(Filtering.Result::matched)
+                .filter(left -> left.matches() <= MAX_EXPANDED_MATCHES)
+                .map(Filter.Matches::leading)
                 .orElse(Set.of()));
         showLines();
     }

@@ -5,9 +5,9 @@ import io.e3fx.launcher.client.Key;
 /**
  * Identifies a line of the tree while its content changes.
  *
- * @param isRemark whether the line is the placeholder for the children of the directory {@code key}
+ * @param isPlaceholder whether the line is the placeholder for the children of the directory {@code key}
  */
-public record LineId(Key key, boolean isRemark) {
+public record LineId(Key key, boolean isPlaceholder) {
 
     /** The line of a key or directory. */
     public static LineId of(Key key) {

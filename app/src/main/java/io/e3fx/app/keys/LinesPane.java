@@ -53,7 +53,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
 
     /** Returns the line at this y coordinate, or the root for the area below the last line. */
     TreeLine lineAt(double y) {
-        int place = placeAt(y);
+        int place = indexAt(y);
         return lines.get(place < lines.size() ? place : 0);
     }
 
@@ -77,7 +77,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
         int place = awaited.map(lines::indexOf).orElse(-1);
         if (place >= 0) {
             awaited = Optional.empty();
-            bringIntoSight(place);
+            scrollIntoView(place);
         }
     }
 
@@ -87,7 +87,7 @@ public final class LinesPane extends LineFlow<KeyCell> {
             case MULTIPLE_SELECTION -> true;
             case ROW_AT_INDEX ->
                 cells().stream()
-                        .filter(cell -> Objects.equals(parameters[0], cell.place()))
+                        .filter(cell -> Objects.equals(parameters[0], cell.index()))
                         .findFirst()
                         .orElse(null);
             case FOCUS_ITEM -> cursorCell().orElse(null);

@@ -1,6 +1,6 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.launcher.client.Scheduler;
 import javafx.event.EventHandler;
 import javafx.geometry.Point2D;
@@ -20,7 +20,7 @@ final class OutgoingDrag {
     private final TreeDrops drops;
     private final Robot robot = new Robot();
     private final DragDeparture departure = new DragDeparture();
-    private final Ticking ticking = new Ticking(Scheduler.SYSTEM, DragDeparture.INTERVAL, this::poll);
+    private final Ticker ticking = new Ticker(Scheduler.SYSTEM, DragDeparture.INTERVAL, this::poll);
     private final EventHandler<DragEvent> filter = this::observe;
     private boolean isDroppedInside;
 

@@ -23,19 +23,19 @@ import java.util.function.Supplier;
 final class Rereads {
 
     /** The limit on tracked hidden keys, each of which is polled every few seconds. */
-    static final int MOST_HIDDEN = 50;
+    static final int MAX_HIDDEN_KEYS = 50;
 
     /** A hidden directory with more children is reloaded only on request. */
-    static final int LARGEST_HIDDEN = 1000;
+    static final int MAX_HIDDEN_CHILDREN = 1000;
 
     /** The limit on overdue keys examined per tick. */
-    private static final int MOST_OVERDUE = 1000;
+    private static final int MAX_OVERDUE = 1000;
 
     /** The limit on concurrent reads of overdue keys. */
-    static final int MOST_AT_ONCE = 16;
+    static final int MAX_IN_FLIGHT = 16;
 
     /** With more overdue keys in one directory, the directory is reloaded instead of each key. */
-    static final int MOST_SINGLE = 16;
+    static final int MAX_SINGLE_READS = 16;
 
     /** Members remove expired keys twice a second, and their clocks differ slightly. */
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -75,8 +75,8 @@ final class Rereads {
     }
 
     /** Starts tracking a hidden key, evicting the oldest one if there are too many. */
-    void know(Key key) {
-        if (hidden.add(key) && hidden.size() > MOST_HIDDEN) {
+    void track(Key key) {
+        if (hidden.add(key) && hidden.size() > MAX_HIDDEN_KEYS) {
             hidden.remove(hidden.iterator().next());
         }
         read(key);
@@ -108,7 +108,7 @@ final class Rereads {
                     .orElse(0);
             boolean isInHidden = tree.get().isHidden(directory)
                     || directory.ancestors().stream().anyMatch(tree.get()::isHidden);
-            if (isInHidden && size <= LARGEST_HIDDEN) {
+            if (isInHidden && size <= MAX_HIDDEN_CHILDREN) {
                 readDirectory.accept(directory);
             }
         }
@@ -117,20 +117,20 @@ final class Rereads {
 
     private void readOverdue(Instant now) {
         Map<Key, Set<Key>> due = new HashMap<>();
-        for (TreeEntry entry : tree.get().expired(now.minus(GRACE).toEpochMilli(), MOST_OVERDUE)) {
+        for (TreeEntry entry : tree.get().expired(now.minus(GRACE).toEpochMilli(), MAX_OVERDUE)) {
             due.computeIfAbsent(entry.key().parent(), _ -> new LinkedHashSet<>())
                     .add(entry.key());
         }
         nextTimes.values().removeIf(time -> !time.isAfter(now));
         due.forEach((directory, keys) -> {
-            if (keys.size() > MOST_SINGLE) {
+            if (keys.size() > MAX_SINGLE_READS) {
                 if (nextTimes.putIfAbsent(directory, now.plus(OVERDUE_INTERVAL)) == null) {
                     readDirectory.accept(directory);
                 }
                 return;
             }
             for (Key key : keys) {
-                if (running.size() < MOST_AT_ONCE && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
+                if (running.size() < MAX_IN_FLIGHT && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
                     read(key);
                 }
             }

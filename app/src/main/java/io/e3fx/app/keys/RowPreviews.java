@@ -96,7 +96,7 @@ final class RowPreviews {
             schedule();
         }
         return entry.with(
-                preview.orElse(entry).glance(), lease, leases.of(lease).or(entry::expiration));
+                preview.orElse(entry).valuePreview(), lease, leases.of(lease).or(entry::expiration));
     }
 
     /** Since etcd 3.7, a listing without values also lacks the leases. */

@@ -13,14 +13,14 @@ import java.util.Set;
  * @param cursor the line with the keyboard cursor, which may be a placeholder row
  * @param anchor the start of the range that Shift extends
  * @param keys the selected keys and directories
- * @param leftOut the number of keys that were not selected because of the limit
+ * @param omittedCount the number of keys that were not selected because of the limit
  */
-public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int leftOut) {
+public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount) {
 
     /**
      * As many as a plan accepts, and few enough to select without a stall. For more, the user selects their directory.
      */
-    static final int MOST_KEYS = 10_000;
+    static final int MAX_KEYS = 10_000;
 
     public Selection {
         keys = Collections.unmodifiableSet(keys);
@@ -35,13 +35,13 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
     }
 
     Selection withCursor(LineId id) {
-        return new Selection(Optional.of(id), anchor, keys, leftOut);
+        return new Selection(Optional.of(id), anchor, keys, omittedCount);
     }
 
     /** Adds the key to the selection, or removes it if it is already selected. */
     Selection toggled(Key key) {
         Set<Key> next = new HashSet<>(keys);
-        boolean isFull = !next.remove(key) && next.size() == MOST_KEYS;
+        boolean isFull = !next.remove(key) && next.size() == MAX_KEYS;
         if (!isFull && !keys.contains(key)) {
             next.add(key);
         }
@@ -56,24 +56,24 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
             return this;
         }
         if (start < 0) {
-            return id.isRemark() ? withCursor(id) : only(id.key());
+            return id.isPlaceholder() ? withCursor(id) : only(id.key());
         }
         int step = start <= end ? 1 : -1;
-        int place = start;
+        int index = start;
         Set<Key> next = new HashSet<>();
-        while (place != end + step && next.size() < MOST_KEYS) {
-            lines.keyAt(place).ifPresent(next::add);
-            place += step;
+        while (index != end + step && next.size() < MAX_KEYS) {
+            lines.keyAt(index).ifPresent(next::add);
+            index += step;
         }
-        return new Selection(Optional.of(id), anchor, next, Math.abs(end + step - place));
+        return new Selection(Optional.of(id), anchor, next, Math.abs(end + step - index));
     }
 
     /** Selects all the children without moving the cursor. */
     Selection allOf(Children children) {
-        int count = Math.min(children.size(), MOST_KEYS);
+        int count = Math.min(children.size(), MAX_KEYS);
         Set<Key> next = HashSet.newHashSet(count);
-        for (int place = 0; place < count; place++) {
-            next.add(children.get(place).key());
+        for (int index = 0; index < count; index++) {
+            next.add(children.get(index).key());
         }
         return new Selection(cursor, anchor, next, children.size() - count);
     }

@@ -17,19 +17,19 @@ import java.util.function.Predicate;
 final class SortedEntries {
 
     /** A chunk that grows beyond this size is split in two. */
-    private static final int LONGEST_PIECE = 1024;
+    private static final int MAX_CHUNK_SIZE = 1024;
 
-    private static final int NEW_PIECE = 512;
+    private static final int INITIAL_CHUNK_SIZE = 512;
     private static final long NEVER = Long.MAX_VALUE;
     private static final Comparator<TreeEntry> BY_KEY = Comparator.comparing(TreeEntry::key);
-    private static final SortedEntries NONE = new SortedEntries(new Piece[0]);
+    private static final SortedEntries NONE = new SortedEntries(new Chunk[0]);
 
     /** A non-empty run of a few hundred entries. */
-    private static final class Piece {
+    private static final class Chunk {
         private final TreeEntry[] entries;
         private final long soonestMillis;
 
-        Piece(TreeEntry[] entries) {
+        Chunk(TreeEntry[] entries) {
             this.entries = entries;
             long soonest = NEVER;
             for (TreeEntry entry : entries) {
@@ -59,20 +59,20 @@ final class SortedEntries {
         }
     }
 
-    private final Piece[] pieces;
+    private final Chunk[] chunks;
 
     /** The index of each chunk's first entry, followed by the total size. */
     private final int[] starts;
 
     private final long soonestMillis;
 
-    private SortedEntries(Piece[] pieces) {
-        this.pieces = pieces;
-        this.starts = new int[pieces.length + 1];
+    private SortedEntries(Chunk[] chunks) {
+        this.chunks = chunks;
+        this.starts = new int[chunks.length + 1];
         long soonest = NEVER;
-        for (int i = 0; i < pieces.length; i++) {
-            starts[i + 1] = starts[i] + pieces[i].entries.length;
-            soonest = Math.min(soonest, pieces[i].soonestMillis);
+        for (int i = 0; i < chunks.length; i++) {
+            starts[i + 1] = starts[i] + chunks[i].entries.length;
+            soonest = Math.min(soonest, chunks[i].soonestMillis);
         }
         this.soonestMillis = soonest;
     }
@@ -85,82 +85,82 @@ final class SortedEntries {
     static SortedEntries of(Collection<TreeEntry> entries) {
         TreeEntry[] sorted = entries.toArray(TreeEntry[]::new);
         Arrays.sort(sorted, BY_KEY);
-        int count = (sorted.length + NEW_PIECE - 1) / NEW_PIECE;
-        Piece[] pieces = new Piece[count];
+        int count = (sorted.length + INITIAL_CHUNK_SIZE - 1) / INITIAL_CHUNK_SIZE;
+        Chunk[] chunks = new Chunk[count];
         for (int i = 0; i < count; i++) {
-            int from = i * NEW_PIECE;
-            int to = Math.min(from + NEW_PIECE, sorted.length);
-            pieces[i] = new Piece(Arrays.copyOfRange(sorted, from, to));
+            int from = i * INITIAL_CHUNK_SIZE;
+            int to = Math.min(from + INITIAL_CHUNK_SIZE, sorted.length);
+            chunks[i] = new Chunk(Arrays.copyOfRange(sorted, from, to));
         }
-        return new SortedEntries(pieces);
+        return new SortedEntries(chunks);
     }
 
     int size() {
-        return starts[pieces.length];
+        return starts[chunks.length];
     }
 
-    TreeEntry get(int place) {
-        int found = Arrays.binarySearch(starts, place);
-        int piece = found >= 0 ? found : -found - 2;
-        return pieces[piece].entries[place - starts[piece]];
+    TreeEntry get(int index) {
+        int found = Arrays.binarySearch(starts, index);
+        int chunk = found >= 0 ? found : -found - 2;
+        return chunks[chunk].entries[index - starts[chunk]];
     }
 
     Optional<TreeEntry> find(Key key) {
-        int place = indexOf(key);
-        return place < 0 ? Optional.empty() : Optional.of(get(place));
+        int index = indexOf(key);
+        return index < 0 ? Optional.empty() : Optional.of(get(index));
     }
 
     /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
     int indexOf(Key key) {
-        if (pieces.length == 0) {
+        if (chunks.length == 0) {
             return -1;
         }
-        int piece = pieceFor(key);
-        int place = pieces[piece].find(key);
-        return place < 0 ? place - starts[piece] : place + starts[piece];
+        int chunk = chunkFor(key);
+        int index = chunks[chunk].find(key);
+        return index < 0 ? index - starts[chunk] : index + starts[chunk];
     }
 
     SortedEntries plus(TreeEntry entry) {
-        if (pieces.length == 0) {
-            return new SortedEntries(new Piece[] {new Piece(new TreeEntry[] {entry})});
+        if (chunks.length == 0) {
+            return new SortedEntries(new Chunk[] {new Chunk(new TreeEntry[] {entry})});
         }
-        int piece = pieceFor(entry.key());
-        TreeEntry[] before = pieces[piece].entries;
-        int place = pieces[piece].find(entry.key());
-        if (place >= 0) {
+        int chunk = chunkFor(entry.key());
+        TreeEntry[] before = chunks[chunk].entries;
+        int index = chunks[chunk].find(entry.key());
+        if (index >= 0) {
             TreeEntry[] after = before.clone();
-            after[place] = entry;
-            return with(piece, new Piece(after));
+            after[index] = entry;
+            return with(chunk, new Chunk(after));
         }
-        int at = -place - 1;
+        int at = -index - 1;
         TreeEntry[] after = new TreeEntry[before.length + 1];
         System.arraycopy(before, 0, after, 0, at);
         after[at] = entry;
         System.arraycopy(before, at, after, at + 1, before.length - at);
-        if (after.length <= LONGEST_PIECE) {
-            return with(piece, new Piece(after));
+        if (after.length <= MAX_CHUNK_SIZE) {
+            return with(chunk, new Chunk(after));
         }
         int middle = after.length / 2;
         return with(
-                piece,
-                new Piece(Arrays.copyOfRange(after, 0, middle)),
-                new Piece(Arrays.copyOfRange(after, middle, after.length)));
+                chunk,
+                new Chunk(Arrays.copyOfRange(after, 0, middle)),
+                new Chunk(Arrays.copyOfRange(after, middle, after.length)));
     }
 
     SortedEntries minus(Key key) {
-        int place = pieces.length == 0 ? -1 : pieces[pieceFor(key)].find(key);
-        if (place < 0) {
+        int index = chunks.length == 0 ? -1 : chunks[chunkFor(key)].find(key);
+        if (index < 0) {
             return this;
         }
-        int piece = pieceFor(key);
-        TreeEntry[] before = pieces[piece].entries;
+        int chunk = chunkFor(key);
+        TreeEntry[] before = chunks[chunk].entries;
         if (before.length == 1) {
-            return with(piece);
+            return with(chunk);
         }
         TreeEntry[] after = new TreeEntry[before.length - 1];
-        System.arraycopy(before, 0, after, 0, place);
-        System.arraycopy(before, place + 1, after, place, after.length - place);
-        return with(piece, new Piece(after));
+        System.arraycopy(before, 0, after, 0, index);
+        System.arraycopy(before, index + 1, after, index, after.length - index);
+        return with(chunk, new Chunk(after));
     }
 
     SortedEntries filter(Predicate<TreeEntry> isWanted) {
@@ -174,20 +174,20 @@ final class SortedEntries {
     }
 
     void forEach(Consumer<? super TreeEntry> action) {
-        for (Piece piece : pieces) {
-            for (TreeEntry entry : piece.entries) {
+        for (Chunk chunk : chunks) {
+            for (TreeEntry entry : chunk.entries) {
                 action.accept(entry);
             }
         }
     }
 
     /** Visits the entries starting at {@code from} while they match the predicate. */
-    void forEachWhile(Key from, Predicate<TreeEntry> fits, Consumer<? super TreeEntry> action) {
+    void forEachWhile(Key from, Predicate<TreeEntry> condition, Consumer<? super TreeEntry> action) {
         int first = indexOf(from);
-        int place = first < 0 ? -first - 1 : first;
-        while (place < size() && fits.test(get(place))) {
-            action.accept(get(place));
-            place++;
+        int index = first < 0 ? -first - 1 : first;
+        while (index < size() && condition.test(get(index))) {
+            action.accept(get(index));
+            index++;
         }
     }
 
@@ -201,9 +201,9 @@ final class SortedEntries {
         if (soonestMillis >= beforeMillis) {
             return;
         }
-        for (Piece piece : pieces) {
-            if (piece.soonestMillis < beforeMillis) {
-                for (TreeEntry entry : piece.entries) {
+        for (Chunk chunk : chunks) {
+            if (chunk.soonestMillis < beforeMillis) {
+                for (TreeEntry entry : chunk.entries) {
                     if (entry.expiration().isPresent()
                             && entry.expiration().get().toEpochMilli() < beforeMillis) {
                         action.accept(entry);
@@ -214,12 +214,12 @@ final class SortedEntries {
     }
 
     /** Returns the index of the chunk in which the key belongs. */
-    private int pieceFor(Key key) {
+    private int chunkFor(Key key) {
         int low = 0;
-        int high = pieces.length - 1;
+        int high = chunks.length - 1;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
-            if (pieces[middle].entries[0].key().compareTo(key) <= 0) {
+            if (chunks[middle].entries[0].key().compareTo(key) <= 0) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -228,11 +228,11 @@ final class SortedEntries {
         return low;
     }
 
-    private SortedEntries with(int replaced, Piece... by) {
-        Piece[] next = new Piece[pieces.length - 1 + by.length];
-        System.arraycopy(pieces, 0, next, 0, replaced);
+    private SortedEntries with(int replaced, Chunk... by) {
+        Chunk[] next = new Chunk[chunks.length - 1 + by.length];
+        System.arraycopy(chunks, 0, next, 0, replaced);
         System.arraycopy(by, 0, next, replaced, by.length);
-        System.arraycopy(pieces, replaced + 1, next, replaced + by.length, pieces.length - replaced - 1);
+        System.arraycopy(chunks, replaced + 1, next, replaced + by.length, chunks.length - replaced - 1);
         return new SortedEntries(next);
     }
 }

@@ -39,8 +39,8 @@ public final class TreeClipboard {
 
     /** Pastes into the selected directory, or the selected key's parent. Cut keys can be pasted only once. */
     public void paste() {
-        Key chosen = model.selectedProperty().get().orElse(Key.ROOT);
-        Key directory = model.isDirectory(chosen) ? chosen : chosen.parent();
+        Key selected = model.selectedProperty().get().orElse(Key.ROOT);
+        Key directory = model.isDirectory(selected) ? selected : selected.parent();
         held.ifPresent(keys -> {
             if (keys.kind() == TreeDrops.Kind.MOVE) {
                 held = Optional.empty();

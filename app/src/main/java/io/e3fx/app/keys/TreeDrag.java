@@ -31,7 +31,7 @@ import javafx.util.Duration;
 final class TreeDrag {
 
     /** The longest that a drag's start is delayed while the dragged keys are read. More would feel unresponsive. */
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Duration SPRING = Duration.millis(700);
     private static final Duration SCROLL_TICK = Duration.millis(50);
@@ -103,7 +103,7 @@ final class TreeDrag {
     }
 
     /** Sets the keys that are being dragged. */
-    void take(List<Key> keys) {
+    void setDragged(List<Key> keys) {
         dragged = Optional.of(keys);
     }
 
@@ -142,7 +142,7 @@ final class TreeDrag {
         if (!isPrepared && !keys.isEmpty()) {
             isPrepared = true;
             drops.prepareFiles(keys);
-            holdUntilNanos = clock.nanoTime() + PATIENCE_NANOS;
+            holdUntilNanos = clock.nanoTime() + MAX_DELAY_NANOS;
         }
         if (drops.isPreparingFiles() && clock.nanoTime() - holdUntilNanos < 0) {
             move.setDragDetect(false);
@@ -171,7 +171,7 @@ final class TreeDrag {
         }
         list.startDragAndDrop(TransferMode.COPY_OR_MOVE).setContent(content);
         kind = isCopy(drag) ? TreeDrops.Kind.COPY : TreeDrops.Kind.MOVE;
-        take(keys);
+        setDragged(keys);
         drag.consume();
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * a separate type so that it cannot be mistaken for the complete key. Immutable.
  *
  * @param key the full path
- * @param glance the start of the value on one line; empty for directories
+ * @param valuePreview the start of the value on one line; empty for directories
  * @param lacksValue whether the key was listed without its value
  * @param expiration the expiration time; in the tree, absent for a leased key (see {@link LeaseExpirations})
  * @param lease the ID of the v3 lease, or 0 for none
@@ -22,7 +22,7 @@ import java.util.Optional;
 public record TreeEntry(
         Key key,
         boolean isDirectory,
-        String glance,
+        String valuePreview,
         boolean lacksValue,
         Optional<Instant> expiration,
         long lease,
@@ -30,13 +30,13 @@ public record TreeEntry(
         long createRevision) {
 
     /** The maximum length of a value preview. */
-    static final int GLANCE_CHARACTERS = 100;
+    static final int MAX_PREVIEW_CHARS = 100;
 
     public static TreeEntry of(KeyNode node) {
         return new TreeEntry(
                 node.key(),
                 node.isDirectory(),
-                node.value().map(TreeEntry::glance).orElse(""),
+                node.value().map(TreeEntry::valuePreview).orElse(""),
                 !node.isDirectory() && node.value().isEmpty(),
                 node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
@@ -91,12 +91,12 @@ public record TreeEntry(
     }
 
     /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */
-    public static String glance(Bytes value) {
-        return glance(ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
+    public static String valuePreview(Bytes value) {
+        return valuePreview(ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
     }
 
     /** The start of a text in one line, with each run of whitespace as one space. */
-    public static String glance(String value) {
+    public static String valuePreview(String value) {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
@@ -104,11 +104,11 @@ public record TreeEntry(
                 if (!line.isEmpty() && line.charAt(line.length() - 1) != ' ') {
                     line.append(' ');
                 }
-            } else if (line.length() < GLANCE_CHARACTERS) {
+            } else if (line.length() < MAX_PREVIEW_CHARS) {
                 line.append(c);
             } else {
-                boolean isCutInAPair = Character.isHighSurrogate(line.charAt(line.length() - 1));
-                line.setLength(line.length() - (isCutInAPair ? 1 : 0));
+                boolean splitsSurrogatePair = Character.isHighSurrogate(line.charAt(line.length() - 1));
+                line.setLength(line.length() - (splitsSurrogatePair ? 1 : 0));
                 return line.toString().stripTrailing() + "\u2026";
             }
         }

@@ -16,13 +16,13 @@ import java.util.function.Function;
 public final class TreeLines {
 
     /** The rows directly under a directory: its children, or a single placeholder. */
-    record Contents(Children children, Optional<TreeRow> remark) {
+    record Contents(Children children, Optional<TreeRow> placeholder) {
         static Contents of(Children children) {
             return new Contents(children, Optional.empty());
         }
 
-        static Contents of(TreeRow remark) {
-            return new Contents(Children.none(), Optional.of(remark));
+        static Contents of(TreeRow placeholder) {
+            return new Contents(Children.none(), Optional.of(placeholder));
         }
     }
 
@@ -37,10 +37,10 @@ public final class TreeLines {
     /**
      * An expanded subdirectory in a section.
      *
-     * @param place its index among the children
+     * @param index its index among the children
      * @param start the index of its first child line within the section
      */
-    private record Opened(int place, int start, Section section) {
+    private record Opened(int index, int start, Section section) {
         int end() {
             return start + section.size();
         }
@@ -88,14 +88,14 @@ public final class TreeLines {
         return 1 + root.map(Section::size).orElse(0);
     }
 
-    public TreeLine get(int place) {
-        if (place == 0) {
+    public TreeLine get(int index) {
+        if (index == 0) {
             return line(TreeEntry.directory(top, 0), 0, root.isPresent());
         }
-        Spot spot = spot(place);
+        Spot spot = spot(index);
         if (spot.entry().isEmpty()) {
             return new TreeLine(
-                    spot.section().contents().remark().orElseThrow(),
+                    spot.section().contents().placeholder().orElseThrow(),
                     spot.section().depth(),
                     TreeLine.State.LEAF);
         }
@@ -103,14 +103,14 @@ public final class TreeLines {
     }
 
     /** Returns the path at this index without building its line; absent for a placeholder. */
-    Optional<Key> keyAt(int place) {
-        return place == 0 ? Optional.of(top) : spot(place).entry().map(TreeEntry::key);
+    Optional<Key> keyAt(int index) {
+        return index == 0 ? Optional.of(top) : spot(index).entry().map(TreeEntry::key);
     }
 
     /** Locates the line at this index, which must be positive. */
-    private Spot spot(int place) {
-        Section section = root.orElseThrow(() -> new IndexOutOfBoundsException(place));
-        int left = place - 1;
+    private Spot spot(int index) {
+        Section section = root.orElseThrow(() -> new IndexOutOfBoundsException(index));
+        int left = index - 1;
         while (true) {
             int before = openedBefore(section, left);
             if (before >= 0) {
@@ -131,48 +131,48 @@ public final class TreeLines {
         if (id.equals(LineId.of(top))) {
             return 0;
         }
-        boolean isRemark = id.isRemark();
+        boolean isPlaceholder = id.isPlaceholder();
         Key path = id.key();
         if (!path.isAtOrBelow(top)) {
             return -1;
         }
-        List<Key> way = new ArrayList<>(path.ancestors());
-        way.removeIf(above -> !above.isAtOrBelow(top));
-        if (isRemark) {
-            way.add(path);
+        List<Key> directories = new ArrayList<>(path.ancestors());
+        directories.removeIf(above -> !above.isAtOrBelow(top));
+        if (isPlaceholder) {
+            directories.add(path);
         }
         if (root.isEmpty()) {
             return -1;
         }
         Section section = root.get();
-        int place = 1;
-        for (Key directory : way.subList(1, way.size())) {
+        int index = 1;
+        for (Key directory : directories.subList(1, directories.size())) {
             int child = section.contents().children().indexOf(directory);
             int opened = child < 0 ? -1 : find(section, child);
             if (opened < 0) {
                 return -1;
             }
-            place += section.opened().get(opened).start();
+            index += section.opened().get(opened).start();
             section = section.opened().get(opened).section();
         }
-        if (isRemark) {
-            return section.contents().remark().isPresent() ? place : -1;
+        if (isPlaceholder) {
+            return section.contents().placeholder().isPresent() ? index : -1;
         }
         int child = section.contents().children().indexOf(path);
-        return child < 0 ? -1 : place + offset(section, child);
+        return child < 0 ? -1 : index + offset(section, child);
     }
 
     private static Spot own(Section section, int left, int before) {
-        if (section.contents().remark().isPresent()) {
+        if (section.contents().placeholder().isPresent()) {
             return new Spot(section, Optional.empty(), false);
         }
-        int place = left;
+        int index = left;
         if (before >= 0) {
             Opened last = section.opened().get(before);
-            place = last.place() + 1 + left - last.end();
+            index = last.index() + 1 + left - last.end();
         }
-        TreeEntry entry = section.contents().children().get(place);
-        return new Spot(section, Optional.of(entry), find(section, place) >= 0);
+        TreeEntry entry = section.contents().children().get(index);
+        return new Spot(section, Optional.of(entry), find(section, index) >= 0);
     }
 
     private TreeLine line(TreeEntry entry, int depth, boolean isOpen) {
@@ -203,16 +203,16 @@ public final class TreeLines {
     }
 
     /** Returns the child's position among the expanded directories, or a negative number if it is not expanded. */
-    private static int find(Section section, int place) {
+    private static int find(Section section, int index) {
         int low = 0;
         int high = section.opened().size() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            int found = section.opened().get(middle).place();
-            if (found == place) {
+            int found = section.opened().get(middle).index();
+            if (found == index) {
                 return middle;
             }
-            if (found < place) {
+            if (found < index) {
                 low = middle + 1;
             } else {
                 high = middle - 1;
@@ -222,29 +222,29 @@ public final class TreeLines {
     }
 
     /** Returns the number of lines before the child's line in its section. */
-    private static int offset(Section section, int place) {
-        int found = find(section, place);
+    private static int offset(Section section, int index) {
+        int found = find(section, index);
         int before = found >= 0 ? found : -found - 1;
         if (before == 0) {
-            return place;
+            return index;
         }
         Opened last = section.opened().get(before - 1);
-        return last.end() + place - last.place() - 1;
+        return last.end() + index - last.index() - 1;
     }
 
     private static Section section(
             Key directory, int depth, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
         Contents own = contents.apply(directory);
-        if (own.remark().isPresent()) {
+        if (own.placeholder().isPresent()) {
             return new Section(own, List.of(), 1, depth);
         }
         List<Opened> opened = new ArrayList<>();
         int inner = 0;
         for (Key child : openIn.apply(directory)) {
-            int place = own.children().indexOf(child);
-            if (place >= 0 && place < own.children().directoryCount()) {
+            int index = own.children().indexOf(child);
+            if (index >= 0 && index < own.children().directoryCount()) {
                 Section section = section(child, depth + 1, contents, openIn);
-                opened.add(new Opened(place, place + 1 + inner, section));
+                opened.add(new Opened(index, index + 1 + inner, section));
                 inner += section.size();
             }
         }

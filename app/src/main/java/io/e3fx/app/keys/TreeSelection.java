@@ -1,6 +1,6 @@
 package io.e3fx.app.keys;
 
-import io.e3fx.app.keys.KeyTreeViewModel.Choice;
+import io.e3fx.app.keys.KeyTreeViewModel.SelectMode;
 import io.e3fx.launcher.client.Key;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,14 +30,14 @@ final class TreeSelection {
     }
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
-    void choose(LineId id, Choice how, TreeLines lines) {
+    void selectLine(LineId id, SelectMode how, TreeLines lines) {
         Selection before = selection.get();
         Selection next = switch (how) {
             case EXTEND -> before.extendedTo(id, lines);
-            case ONLY -> id.isRemark() ? before.withCursor(id) : Selection.only(id.key());
-            case TOGGLE -> id.isRemark() ? before.withCursor(id) : before.toggled(id.key());
+            case ONLY -> id.isPlaceholder() ? before.withCursor(id) : Selection.only(id.key());
+            case TOGGLE -> id.isPlaceholder() ? before.withCursor(id) : before.toggled(id.key());
         };
-        if (!id.isRemark() && next.contains(id.key())) {
+        if (!id.isPlaceholder() && next.contains(id.key())) {
             selected.set(Optional.of(id.key()));
         }
         selection.set(next);
@@ -49,11 +49,11 @@ final class TreeSelection {
      * @param top the top directory, which has no siblings
      * @param shown returns a directory's visible children
      */
-    void chooseSiblings(Key top, Function<Key, Optional<Children>> shown) {
+    void selectSiblings(Key top, Function<Key, Optional<Children>> shown) {
         selection
                 .get()
                 .cursor()
-                .filter(cursor -> !cursor.isRemark() && !cursor.key().equals(top))
+                .filter(cursor -> !cursor.isPlaceholder() && !cursor.key().equals(top))
                 .map(cursor -> cursor.key().parent())
                 .flatMap(shown)
                 .ifPresent(children -> selection.set(selection.get().allOf(children)));

@@ -38,7 +38,7 @@ final class LeaseTable extends TableView<Lease> {
         left = column("left", 200);
         left.setCellValueFactory(row -> {
             Lease lease = row.getValue();
-            return Bindings.createObjectBinding(() -> remaining(lease), model.nowProperty(), model.keptProperty());
+            return Bindings.createObjectBinding(() -> remaining(lease), model.nowProperty(), model.keptAliveProperty());
         });
         left.setCellFactory(_ -> new RemainingCell());
         getColumns().add(textColumn("id", 170, Lease::name));
@@ -76,7 +76,7 @@ final class LeaseTable extends TableView<Lease> {
     }
 
     private Remaining remaining(Lease lease) {
-        if (model.keptProperty().get().contains(lease.id())) {
+        if (model.keptAliveProperty().get().contains(lease.id())) {
             return new Remaining(texts.get("leases.kept"), 1);
         }
         Duration left = Duration.between(model.nowProperty().get(), lease.expiration());

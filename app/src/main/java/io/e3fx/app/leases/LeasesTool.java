@@ -55,23 +55,23 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     private void addUnsupported(CommandTable commands, ToolPanes panes) {
         EmptyState empty = new EmptyState();
         Button other = Nodes.button(Icon.KEY, page.text("leases.showV3"), () -> commands.run(AppCommand.OTHER_API));
-        empty.say(Icon.CLOCK, page.text("leases.title"), page.text("leases.v2"), other);
+        empty.display(Icon.CLOCK, page.text("leases.title"), page.text("leases.v2"), other);
         panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, empty);
     }
 
     private void add(LeasesViewModel leases, ToolPanes panes) {
         PageContext context = page.context();
-        LeasesView view = new LeasesView(leases, context.texts(), context.sentences(), this);
+        LeasesView view = new LeasesView(leases, context.texts(), context.failureMessages(), this);
         StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view);
         if (page.cluster().session().isSnapshot()) {
             view.showStoredLeases();
         }
-        leases.onEnded(this::ended);
+        leases.onKeepAliveStopped(this::keepAliveStopped);
         subscriptions.add(view::close);
         subscriptions.add(leases::close);
         subscriptions.add(page.safeguard().keysReadOnlyProperty().subscribe(view::setReadOnly));
         subscriptions.add(
-                leases.keptProperty().subscribe(kept -> badge.set(kept.isEmpty() ? "" : Texts.number(kept.size()))));
+                leases.keptAliveProperty().subscribe(keptAlive -> badge.set(keptAlive.isEmpty() ? "" : Texts.number(keptAlive.size()))));
     }
 
     @Override
@@ -87,7 +87,7 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
 
     @Override
     public void revoke(Lease lease) {
-        ask(lease, "revoke.sentence");
+        confirmRevoke(lease, "revoke.sentence");
     }
 
     @Override
@@ -95,25 +95,25 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         subscriptions.close();
     }
 
-    private void ask(Lease lease, String sentence) {
+    private void confirmRevoke(Lease lease, String message) {
         if (page.safeguard().mayWrite()) {
             new RevokeDialog(
                             page.host().window(),
                             lease,
-                            page.text(sentence, lease.keyCount()),
+                            page.text(message, lease.keyCount()),
                             page.context().texts(),
                             () -> {
                                 if (lease.keyCount() > 1) {
-                                    page.safeguard().sure(page.text("revoke.title", lease.name()), () -> end(lease));
+                                    page.safeguard().confirmIfProduction(page.text("revoke.title", lease.name()), () -> revokeNow(lease));
                                 } else {
-                                    end(lease);
+                                    revokeNow(lease);
                                 }
                             })
                     .show();
         }
     }
 
-    private void end(Lease lease) {
+    private void revokeNow(Lease lease) {
         page.safeguard()
                 .beforeChanging(
                         lease.keys(),
@@ -121,20 +121,20 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
                                 lease,
                                 changed -> revoked(lease, changed),
                                 failure -> page.host()
-                                        .warn(page.context().sentences().apply(failure)))));
+                                        .warn(page.context().failureMessages().apply(failure)))));
     }
 
     private void revoked(Lease lease, Optional<Lease> changed) {
         changed.ifPresentOrElse(
-                current -> ask(current, "revoke.changed"),
+                current -> confirmRevoke(current, "revoke.changed"),
                 () -> page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount())));
     }
 
-    private void ended(long id, Optional<EtcdException> why) {
+    private void keepAliveStopped(long id, Optional<EtcdException> reason) {
         page.host()
                 .warn(page.text(
                         "leases.ended",
                         Lease.name(id),
-                        why.map(page.context().sentences()).orElseGet(() -> page.text("leases.ended.gone"))));
+                        reason.map(page.context().failureMessages()).orElseGet(() -> page.text("leases.ended.gone"))));
     }
 }

@@ -6,10 +6,10 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.PageHeader;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
@@ -51,7 +51,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
 
     private final LeasesViewModel model;
     private final Texts texts;
-    private final ProblemTexts sentences;
+    private final FailureMessages failureMessages;
     private final Actions actions;
     private final LeaseTable table;
     private final TextField filter = new TextField();
@@ -62,7 +62,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     private final EmptyState empty = new EmptyState();
     private final TextField time = new TextField();
     private final Label problem = Nodes.label("", "field-problem");
-    private final Label remark = Nodes.label("", "remark");
+    private final Label note = Nodes.label("", "remark");
     private final ToggleButton keep;
     private final Button grant;
     private final Button copy;
@@ -73,10 +73,10 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
     private boolean isShowing;
 
     /** Creates the view. Leases are polled while it is in a scene. */
-    public LeasesView(LeasesViewModel model, Texts texts, ProblemTexts sentences, Actions actions) {
+    public LeasesView(LeasesViewModel model, Texts texts, FailureMessages failureMessages, Actions actions) {
         this.model = model;
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         this.actions = actions;
         getStyleClass().add("leases");
         grant = Nodes.button(Icon.ADD, texts.get("leases.grant"), this::grant, Styles.ACCENT);
@@ -84,10 +84,10 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         keep = new ToggleButton(texts.get("leases.keep"));
         keep.setId("leases-keep");
         keep.setTooltip(new Tooltip(texts.get("leases.keep.tooltip")));
-        keep.setOnAction(_ -> chosen().ifPresent(this::toggle));
-        copy = Nodes.button(Icon.COPY, texts.get("leases.copy"), () -> chosen().ifPresent(actions::copy));
+        keep.setOnAction(_ -> selectedLease().ifPresent(this::toggle));
+        copy = Nodes.button(Icon.COPY, texts.get("leases.copy"), () -> selectedLease().ifPresent(actions::copy));
         copy.setId("leases-copy");
-        revoke = Nodes.button(Icon.DELETE, texts.get("leases.revoke"), () -> chosen().ifPresent(actions::revoke));
+        revoke = Nodes.button(Icon.DELETE, texts.get("leases.revoke"), () -> selectedLease().ifPresent(actions::revoke));
         revoke.setId("leases-revoke");
         table = new LeaseTable(model, texts);
         buildTable();
@@ -98,8 +98,8 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         List.of(this, split, table, details).forEach(part -> part.setMinHeight(0));
         setTop(header());
         setCenter(split);
-        setBottom(remark);
-        Ticking ticking = new Ticking(model.scheduler(), TICK, model::tick);
+        setBottom(note);
+        Ticker ticking = new Ticker(model.scheduler(), TICK, model::tick);
         subscriptions.add(ticking::stop);
         subscriptions.add(sceneProperty().subscribe(scene -> {
             if (scene == null) {
@@ -110,8 +110,8 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         }));
         subscriptions.add(model.listedProperty().subscribe(_ -> show()));
         subscriptions.add(model.problemProperty().subscribe(_ -> show()));
-        subscriptions.add(model.chosenProperty().subscribe(_ -> showSelection()));
-        subscriptions.add(model.keptProperty().subscribe(_ -> show()));
+        subscriptions.add(model.selectedProperty().subscribe(_ -> showSelection()));
+        subscriptions.add(model.keptAliveProperty().subscribe(_ -> show()));
         subscriptions.add(filter.textProperty().subscribe(this::show));
     }
 
@@ -124,7 +124,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         isReadOnly = isReadOnlyNow;
         time.setDisable(isReadOnly);
         grant.setDisable(isReadOnly);
-        showChosen();
+        showDetails();
     }
 
     /** Hides the countdown and the commands, for the leases of a snapshot. */
@@ -170,7 +170,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         table.setPlaceholder(empty);
         table.getSelectionModel().selectedItemProperty().subscribe(lease -> {
             if (!isShowing && lease != null) {
-                model.choose(lease.id());
+                model.select(lease.id());
             }
         });
     }
@@ -188,7 +188,7 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         });
     }
 
-    private Optional<Lease> chosen() {
+    private Optional<Lease> selectedLease() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
@@ -213,14 +213,14 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
                     },
                     failure -> {
                         grant.setDisable(isReadOnly);
-                        problem.setText(sentence(failure));
+                        problem.setText(message(failure));
                     });
         });
     }
 
     /** A lease that was selected elsewhere, or was just granted, must not be hidden by the filter. */
     private void showSelection() {
-        if (!model.chosenProperty().get().equals(chosen().map(Lease::id))) {
+        if (!model.selectedProperty().get().equals(selectedLease().map(Lease::id))) {
             filter.clear();
         }
         show();
@@ -240,30 +240,30 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         summary.setText(all.map(listed -> texts.get(
                         "leases.summary",
                         leases.size(),
-                        model.keptProperty().get().size()))
+                        model.keptAliveProperty().get().size()))
                 .orElse(""));
         if (!leases.equals(table.getItems())) {
             table.getItems().setAll(leases);
         }
-        Optional<Lease> chosen = model.chosenProperty()
+        Optional<Lease> selectedLease = model.selectedProperty()
                 .get()
                 .flatMap(id -> leases.stream().filter(one -> one.id() == id).findFirst());
-        if (!chosen.equals(chosen())) {
+        if (!selectedLease.equals(selectedLease())) {
             table.getSelectionModel().clearSelection();
-            chosen.ifPresent(table.getSelectionModel()::select);
+            selectedLease.ifPresent(table.getSelectionModel()::select);
         }
         isShowing = false;
-        Optional<Long> id = chosen.map(Lease::id);
+        Optional<Long> id = selectedLease.map(Lease::id);
         if (!id.equals(shown)) {
             shown = id;
-            chosen.ifPresent(table::scrollTo);
+            selectedLease.ifPresent(table::scrollTo);
         }
-        showChosen();
-        showRemark();
+        showDetails();
+        showNote();
     }
 
-    private void showChosen() {
-        Optional<Lease> lease = chosen();
+    private void showDetails() {
+        Optional<Lease> lease = selectedLease();
         selected.setText(
                 lease.map(one -> texts.get("leases.selected", one.name())).orElseGet(() -> texts.get("leases.keys")));
         noKeys.setText(texts.get(lease.isPresent() ? "leases.keys.none" : "leases.select"));
@@ -274,33 +274,33 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         keep.setDisable(isReadOnly || lease.isEmpty());
         copy.setDisable(lease.isEmpty());
         revoke.setDisable(isReadOnly || lease.isEmpty());
-        keep.setSelected(lease.filter(one -> model.keptProperty().get().contains(one.id()))
+        keep.setSelected(lease.filter(one -> model.keptAliveProperty().get().contains(one.id()))
                 .isPresent());
     }
 
-    private void showRemark() {
-        Optional<EtcdException> why = model.problemProperty().get();
+    private void showNote() {
+        Optional<EtcdException> reason = model.problemProperty().get();
         Optional<ClusterLeases.Listed> listed = model.listedProperty().get();
-        int leftOut = listed.map(ClusterLeases.Listed::leftOut).orElse(0);
-        empty.say(
+        int omitted = listed.map(ClusterLeases.Listed::omitted).orElse(0);
+        empty.display(
                 Icon.CLOCK,
                 texts.get(listed.isPresent() ? "leases.none.title" : "leases.title"),
-                why.map(this::sentence)
+                reason.map(this::message)
                         .orElse(texts.get(listed.isPresent() ? "leases.none.sentence" : "tree.loading")));
         boolean isEmpty = listed.filter(all -> !all.leases().isEmpty()).isEmpty();
         if (!isEmpty) {
-            empty.say(Icon.FILTER, texts.get("leases.noMatch"), texts.get("leases.noMatch.sentence"));
+            empty.display(Icon.FILTER, texts.get("leases.noMatch"), texts.get("leases.noMatch.sentence"));
         }
-        remark.setText(why.filter(_ -> !isEmpty)
-                .map(this::sentence)
-                .orElse(leftOut > 0 ? texts.get("leases.leftOut", leftOut) : ""));
-        Nodes.show(remark, !remark.getText().isEmpty());
+        note.setText(reason.filter(_ -> !isEmpty)
+                .map(this::message)
+                .orElse(omitted > 0 ? texts.get("leases.leftOut", omitted) : ""));
+        Nodes.show(note, !note.getText().isEmpty());
     }
 
-    private String sentence(EtcdException why) {
-        return why instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
+    private String message(EtcdException reason) {
+        return reason instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
                 ? texts.get("leases.unknown")
-                : sentences.apply(why);
+                : failureMessages.apply(reason);
     }
 
     /** Shows a key by its full name. */

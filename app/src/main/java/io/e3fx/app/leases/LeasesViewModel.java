@@ -24,23 +24,23 @@ import javafx.util.Subscription;
 /** Polls a cluster's leases while they are on screen, and keeps leases alive on request. Confined to the FX thread. */
 public final class LeasesViewModel implements AutoCloseable {
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** Each lease needs its own request, so polling is limited to a tenth of the elapsed time. */
-    private static final int REST = 10;
+    private static final int IDLE_FACTOR = 10;
 
     private final ClusterLeases leases;
     private final Background background;
     private final InstantSource clock;
-    private BiConsumer<? super Long, ? super Optional<EtcdException>> ended = (_, _) -> {};
+    private BiConsumer<? super Long, ? super Optional<EtcdException>> keepAliveStopped = (_, _) -> {};
     private final Latest reading;
     private final ReadOnlyObjectWrapper<Optional<ClusterLeases.Listed>> listed =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<EtcdException>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<Long>> chosen = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Set<Long>> kept = new ReadOnlyObjectWrapper<>(Set.of());
+    private final ReadOnlyObjectWrapper<Optional<Long>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Set<Long>> keptAlive = new ReadOnlyObjectWrapper<>(Set.of());
     private final ReadOnlyObjectWrapper<Instant> now;
     private final Map<Long, Subscription> renewals = new HashMap<>();
     private Instant next = Instant.MIN;
@@ -61,8 +61,8 @@ public final class LeasesViewModel implements AutoCloseable {
      * Sets the listener for keep-alives that stop unexpectedly. It receives the lease ID and the failure, which is
      * empty if the lease no longer exists.
      */
-    public void onEnded(BiConsumer<? super Long, ? super Optional<EtcdException>> listener) {
-        ended = listener;
+    public void onKeepAliveStopped(BiConsumer<? super Long, ? super Optional<EtcdException>> listener) {
+        keepAliveStopped = listener;
     }
 
     /** The leases as last read; empty before the first read. */
@@ -76,13 +76,13 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /** The ID of the selected lease. */
-    public ReadOnlyObjectProperty<Optional<Long>> chosenProperty() {
-        return chosen.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<Long>> selectedProperty() {
+        return selected.getReadOnlyProperty();
     }
 
     /** The IDs of the leases that are kept alive. */
-    public ReadOnlyObjectProperty<Set<Long>> keptProperty() {
-        return kept.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Set<Long>> keptAliveProperty() {
+        return keptAlive.getReadOnlyProperty();
     }
 
     /** The time of the last {@link #tick()}. */
@@ -99,8 +99,8 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /** Selects a lease, and refreshes the list if the lease is not in it yet. */
-    public void choose(long id) {
-        chosen.set(Optional.of(id));
+    public void select(long id) {
+        selected.set(Optional.of(id));
         if (leases().stream().noneMatch(lease -> lease.id() == id)) {
             read();
         }
@@ -111,7 +111,7 @@ public final class LeasesViewModel implements AutoCloseable {
         var _ = background.request(
                 () -> leases.grant(time),
                 id -> {
-                    choose(id);
+                    select(id);
                     done.run();
                 },
                 failed);
@@ -129,13 +129,13 @@ public final class LeasesViewModel implements AutoCloseable {
                             },
                             _ -> renewalEnded(id, Optional.empty()),
                             failure -> renewalEnded(id, Optional.of(failure))));
-            kept.set(Set.copyOf(renewals.keySet()));
+            keptAlive.set(Set.copyOf(renewals.keySet()));
         }
     }
 
     private void renewalEnded(long id, Optional<EtcdException> failure) {
         release(id);
-        ended.accept(id, failure);
+        keepAliveStopped.accept(id, failure);
     }
 
     /** Stops renewing a lease, so that it can expire. */
@@ -143,7 +143,7 @@ public final class LeasesViewModel implements AutoCloseable {
         Subscription renewal = renewals.remove(id);
         if (renewal != null) {
             renewal.unsubscribe();
-            kept.set(Set.copyOf(renewals.keySet()));
+            keptAlive.set(Set.copyOf(renewals.keySet()));
             read();
         }
     }
@@ -154,16 +154,16 @@ public final class LeasesViewModel implements AutoCloseable {
      * @param done receives the result of {@link ClusterLeases#revoke}
      */
     public void revoke(Lease shown, Consumer<Optional<Lease>> done, Consumer<EtcdException> failed) {
-        boolean wasKept = kept.get().contains(shown.id());
+        boolean wasKeptAlive = keptAlive.get().contains(shown.id());
         release(shown.id());
         var _ = background.request(
                 () -> leases.revoke(shown),
                 changed -> {
-                    afterRevoke(shown, wasKept && changed.isPresent());
+                    afterRevoke(shown, wasKeptAlive && changed.isPresent());
                     done.accept(changed);
                 },
                 failure -> {
-                    afterRevoke(shown, wasKept);
+                    afterRevoke(shown, wasKeptAlive);
                     failed.accept(failure);
                 });
     }
@@ -188,29 +188,29 @@ public final class LeasesViewModel implements AutoCloseable {
 
     private void read() {
         next = Instant.MAX;
-        Instant began = clock.instant();
+        Instant startedAt = clock.instant();
         reading.request(
                 () -> Polling.read(leases::list),
-                found -> show(Optional.of(found), Optional.empty(), began),
-                failure -> show(listed.get(), Optional.of(failure), began));
+                found -> show(Optional.of(found), Optional.empty(), startedAt),
+                failure -> show(listed.get(), Optional.of(failure), startedAt));
     }
 
-    private void show(Optional<ClusterLeases.Listed> found, Optional<EtcdException> failure, Instant began) {
+    private void show(Optional<ClusterLeases.Listed> found, Optional<EtcdException> failure, Instant startedAt) {
         Instant end = clock.instant();
         now.set(end);
         problem.set(failure);
         listed.set(found);
-        next = end.plus(pause(end, Duration.between(began, end)));
+        next = end.plus(pause(end, Duration.between(startedAt, end)));
     }
 
     /** Polls sooner when a lease is about to expire, because it may be renewed. */
     private Duration pause(Instant end, Duration taken) {
-        Duration rest = max(SHORTEST_PAUSE, taken.multipliedBy(REST));
+        Duration rest = max(MIN_POLL_INTERVAL, taken.multipliedBy(IDLE_FACTOR));
         Duration soonest = leases().stream()
                 .map(lease -> Duration.between(end, lease.expiration()).dividedBy(2))
                 .min(Duration::compareTo)
-                .filter(left -> left.compareTo(LONGEST_PAUSE) < 0)
-                .orElse(LONGEST_PAUSE);
+                .filter(left -> left.compareTo(MAX_POLL_INTERVAL) < 0)
+                .orElse(MAX_POLL_INTERVAL);
         return max(rest, soonest);
     }
 

@@ -14,16 +14,16 @@ import javafx.stage.Window;
 final class RevokeDialog extends RequestDialog {
 
     /** A longer list would not be read. */
-    private static final int NAMED = 100;
+    private static final int MAX_LISTED_KEYS = 100;
 
     private final Runnable revoke;
 
     /**
      * Creates the dialog.
      *
-     * @param sentence explains what happens to the keys
+     * @param message explains what happens to the keys
      */
-    RevokeDialog(Window owner, Lease lease, String sentence, Texts texts, Runnable revoke) {
+    RevokeDialog(Window owner, Lease lease, String message, Texts texts, Runnable revoke) {
         super(
                 owner,
                 Icon.DELETE,
@@ -32,7 +32,7 @@ final class RevokeDialog extends RequestDialog {
                 texts.get("cancel"));
         this.revoke = revoke;
         markDestructive();
-        Label about = Nodes.paragraph(sentence, "dialog-sentence");
+        Label about = Nodes.paragraph(message, "dialog-sentence");
         about.setId("revoke-sentence");
         content().getChildren().add(about);
         if (lease.keyCount() > 0) {
@@ -45,7 +45,7 @@ final class RevokeDialog extends RequestDialog {
         ListView<String> keys = new ListView<>();
         keys.setId("revoke-keys");
         keys.setAccessibleText(texts.get("leases.keys"));
-        lease.keys().stream().limit(NAMED).map(Key::toString).forEach(keys.getItems()::add);
+        lease.keys().stream().limit(MAX_LISTED_KEYS).map(Key::toString).forEach(keys.getItems()::add);
         int more = lease.keyCount() - keys.getItems().size();
         if (more > 0) {
             keys.getItems().add(texts.get("transfer.more", more));

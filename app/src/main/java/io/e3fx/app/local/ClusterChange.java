@@ -14,7 +14,7 @@ interface ClusterChange<C> {
         try {
             apply(cluster);
         } catch (ClusterException failure) {
-            return Optional.of(texts.sentence(failure));
+            return Optional.of(texts.message(failure));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

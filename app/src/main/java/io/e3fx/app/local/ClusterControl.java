@@ -6,7 +6,7 @@ import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,23 +27,23 @@ public interface ClusterControl {
     }
 
     /** Whether the members keep running when the app exits. */
-    enum Staying {
+    enum Lifetime {
         ENDS_WITH_APP,
         KEPT_RUNNING
     }
 
     /** The result of starting the cluster. Immutable. */
     sealed interface Outcome {
-        /** Every member that could start is ready; {@link ClusterControl#trouble} explains any that are not. */
+        /** Every member that could start is ready; {@link ClusterControl#failureMessage} explains any that are not. */
         record Ready(List<Endpoint> endpoints, Origin origin) implements Outcome {}
 
         /**
          * The cluster could not be started.
          *
-         * @param sentence the reason and the remedy
+         * @param message the reason and the remedy
          * @param running the cluster's endpoints, if another process is already running it
          */
-        record Failed(String sentence, List<Endpoint> running) implements Outcome {}
+        record Failed(String message, List<Endpoint> running) implements Outcome {}
 
         record Cancelled() implements Outcome {}
     }
@@ -70,13 +70,13 @@ public interface ClusterControl {
     Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events);
 
     /** Sets whether the members keep running when the app exits. Returns the error message, if any. */
-    Optional<String> stay(Staying staying);
+    Optional<String> setLifetime(Lifetime lifetime);
 
     /** The log of a member, running or not; absent when there is no such member. */
     Optional<LogTail> log(String member);
 
     /** Executes commands on members; absent unless the app owns the cluster. */
-    Optional<Order.Receiver> orders();
+    Optional<ClusterCommand.Receiver> orders();
 
     /** Stops all members, even if they are set to keep running, and releases the cluster. */
     void stopAll();
@@ -88,7 +88,7 @@ public interface ClusterControl {
     void awaitDown();
 
     /** Whether no member process is running, regardless of who started it. */
-    boolean standsStill();
+    boolean isStopped();
 
     /** The client endpoints of the current members, which can change after startup. Does not block. */
     List<Endpoint> endpoints();
@@ -103,7 +103,7 @@ public interface ClusterControl {
     Optional<String> failure(String member);
 
     /** Why members or the whole cluster are unavailable, one line per problem. Does not block. */
-    Optional<String> trouble();
+    Optional<String> failureMessage();
 
     /** The status of a member's process; empty if there is no such local member. Does not block. */
     Optional<ProcessState> status(String member);

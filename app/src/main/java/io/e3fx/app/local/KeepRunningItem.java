@@ -7,16 +7,16 @@ import javafx.scene.control.CheckMenuItem;
 /** The menu item that keeps a local cluster running after the app exits. Enabled only while the cluster runs. */
 public final class KeepRunningItem extends CheckMenuItem {
 
-    public KeepRunningItem(ObservableValue<LocalViewModel> chosen, Texts texts) {
+    public KeepRunningItem(ObservableValue<LocalViewModel> selected, Texts texts) {
         super(texts.get("local.keep"));
         setId("menu-keep-running");
         setOnAction(_ -> {
             // Undo the click; the check mark follows the model once the change has succeeded.
-            setSelected(chosen.getValue().keptRunningProperty().get());
-            chosen.getValue().toggleKeepRunning();
+            setSelected(selected.getValue().keptRunningProperty().get());
+            selected.getValue().toggleKeepRunning();
         });
-        chosen.flatMap(LocalViewModel::keptRunningProperty).subscribe(this::setSelected);
-        chosen.flatMap(LocalViewModel::phaseProperty)
+        selected.flatMap(LocalViewModel::keptRunningProperty).subscribe(this::setSelected);
+        selected.flatMap(LocalViewModel::phaseProperty)
                 .subscribe(phase -> setDisable(phase != LocalViewModel.Phase.RUNNING));
     }
 }

@@ -34,10 +34,10 @@ public final class LocalCard extends VBox implements AutoCloseable {
     /**
      * Actions that switch to another cluster.
      *
-     * @param found prompts for the name and size of a new cluster
+     * @param create prompts for the name and size of a new cluster
      * @param back shows the default cluster again
      */
-    public record Others(Runnable found, Runnable back) {}
+    public record Others(Runnable create, Runnable back) {}
 
     private final LocalViewModel model;
     private final Texts texts;
@@ -69,7 +69,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         start = Nodes.button(
                 Icon.START, texts.get("local.start"), () -> model.start(open), Styles.ACCENT, "large-button");
         start.setId("start-local");
-        choose = Nodes.button(Icon.SETTINGS, texts.get("local.choose"), others.found(), "large-button");
+        choose = Nodes.button(Icon.SETTINGS, texts.get("local.choose"), others.create(), "large-button");
         choose.setId("new-local");
         cancel = Nodes.button(Icon.CLOSE, texts.get("local.cancel"), model::stop);
         forget = Nodes.button(Icon.CLOSE, texts.get("local.forget"), model::stop, "large-button");
@@ -127,7 +127,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         }));
         subscriptions.add(model.keptRunningProperty().subscribe(keep::setSelected));
         subscriptions.add(model.failureProperty().subscribe(_ -> show()));
-        if (!model.isUsual()) {
+        if (!model.isDefault()) {
             subscriptions.add(model.phaseProperty().subscribe((_, _) -> leave(others.back())));
             subscriptions.add(model.failureProperty().subscribe((_, _) -> leave(others.back())));
         }
@@ -152,7 +152,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     }
 
     private String title() {
-        return model.isUsual() ? texts.get("local.title") : model.name();
+        return model.isDefault() ? texts.get("local.title") : model.name();
     }
 
     private static String home(LocalViewModel model) {
@@ -237,17 +237,17 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private void showFailure(LocalViewModel.Failure failure) {
         if (failure.running().isEmpty()) {
             boolean runs = model.phaseProperty().get() == LocalViewModel.Phase.RUNNING;
-            banner.say(
+            banner.display(
                     runs ? Banner.Tone.WARNING : Banner.Tone.DANGER,
                     texts.get(runs ? "local.trouble" : "local.failed"),
-                    failure.sentence());
+                    failure.message());
             return;
         }
         Button connect = new Button(texts.get("local.attach"));
         connect.setId("attach-local");
         connect.getStyleClass().add(Styles.SMALL);
         connect.setOnAction(_ -> open.accept(failure.running()));
-        banner.say(Banner.Tone.WARNING, texts.get("local.inUse"), failure.sentence(), connect);
+        banner.display(Banner.Tone.WARNING, texts.get("local.inUse"), failure.message(), connect);
     }
 
     private HBox row(StartProgress.Step step) {

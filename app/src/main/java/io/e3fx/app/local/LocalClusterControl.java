@@ -14,7 +14,7 @@ import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalClusterControl implements ClusterControl, AutoCloseable {
 
     /** How long to wait for the remaining members when the cluster is already usable. */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(15);
 
     private static final ClientLimits FAULT_LIMITS =
             ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(3));
@@ -44,8 +44,8 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     /** Creates a cluster from the spec without starting it. */
-    public static void found(Path folder, ClusterSpec wish) throws ClusterException, InterruptedException {
-        LocalCluster.open(folder, wish, NodeRuntime.find(), _ -> {}).close();
+    public static void create(Path folder, ClusterSpec requested) throws ClusterException, InterruptedException {
+        LocalCluster.open(folder, requested, NodeRuntime.find(), _ -> {}).close();
     }
 
     @Override
@@ -58,11 +58,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
         try {
             LocalCluster opened = opened(spec, events);
             prepared.accept(opened.layout().members());
-            return serving(opened);
+            return startAndAwaitReady(opened);
         } catch (ClusterInUseException inUse) {
-            return new Outcome.Failed(texts.sentence(inUse), inUse.endpoints());
+            return new Outcome.Failed(texts.message(inUse), inUse.endpoints());
         } catch (ClusterException failure) {
-            return new Outcome.Failed(texts.sentence(failure), List.of());
+            return new Outcome.Failed(texts.message(failure), List.of());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             close();
@@ -71,10 +71,10 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     /** Starts the cluster and waits until it is ready. A concurrent close cancels the start. */
-    private Outcome serving(LocalCluster opened) throws InterruptedException {
+    private Outcome startAndAwaitReady(LocalCluster opened) throws InterruptedException {
         try {
             opened.start();
-            opened.awaitReady(PATIENCE);
+            opened.awaitReady(READY_TIMEOUT);
             return ready(opened);
         } catch (ClusterException failure) {
             boolean isCancelled = current().isEmpty();
@@ -84,15 +84,15 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                 return new Outcome.Cancelled();
             }
             return new Outcome.Failed(
-                    reasons.isEmpty() ? texts.sentence(failure) : String.join("\n", reasons), List.of());
+                    reasons.isEmpty() ? texts.message(failure) : String.join("\n", reasons), List.of());
         }
     }
 
     @Override
     public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events) {
         try {
-            ClusterStatus seen = new KnownCluster(folder).look();
-            if (seen.keeping() != ClusterStatus.Keeping.DETACHED || !seen.isRunning()) {
+            ClusterStatus seen = new KnownCluster(folder).readStatus();
+            if (seen.ownership() != ClusterStatus.Ownership.DETACHED || !seen.isRunning()) {
                 return Optional.empty();
             }
             return Optional.of(ready(opened(ClusterSpec.ANY, events)));
@@ -106,13 +106,13 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     private static Outcome.Ready ready(LocalCluster opened) {
-        return new Outcome.Ready(opened.layout().endpoints(), opened.isKeptRunning() ? Origin.FOUND : Origin.STARTED);
+        return new Outcome.Ready(opened.layout().endpoints(), opened.isDetached() ? Origin.FOUND : Origin.STARTED);
     }
 
     @Override
-    public Optional<String> stay(Staying staying) {
+    public Optional<String> setLifetime(Lifetime lifetime) {
         return ifOpen(
-                switch (staying) {
+                switch (lifetime) {
                     case KEPT_RUNNING -> LocalCluster::keepRunning;
                     case ENDS_WITH_APP -> LocalCluster::endWithOwner;
                 });
@@ -121,14 +121,14 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public Optional<LogTail> log(String member) {
         try {
-            return new KnownCluster(folder).look().member(member).map(seen -> new LogTail(seen.member()));
+            return new KnownCluster(folder).readStatus().member(member).map(seen -> new LogTail(seen.member()));
         } catch (ClusterException _) {
             return Optional.empty();
         }
     }
 
     @Override
-    public Optional<Order.Receiver> orders() {
+    public Optional<ClusterCommand.Receiver> orders() {
         return current().map(LocalCluster::orders);
     }
 
@@ -142,9 +142,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public boolean standsStill() {
+    public boolean isStopped() {
         try {
-            return !new KnownCluster(folder).look().isRunning();
+            return !new KnownCluster(folder).readStatus().isRunning();
         } catch (ClusterException _) {
             return true;
         }
@@ -176,7 +176,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     private Optional<String> failure(LocalCluster running, MemberLayout member) {
         return running.status(member.name()) instanceof ProcessState.Failed failed
-                ? texts.sentence(member, failed)
+                ? texts.message(member, failed)
                 : Optional.empty();
     }
 
@@ -187,12 +187,12 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Optional<String> trouble() {
+    public Optional<String> failureMessage() {
         List<String> lines = new ArrayList<>();
         for (LocalCluster running : current().stream().toList()) {
             lines.addAll(failures(running));
-            if (!running.quorum().isThere()) {
-                lines.add(texts.sentence(running.quorum()));
+            if (!running.quorum().hasMajority()) {
+                lines.add(texts.message(running.quorum()));
             }
         }
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines));
@@ -209,7 +209,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                         .isPresent()) {
                     new MemberAdmin(member, FAULT_LIMITS)
                             .faults().stream()
-                                    .flatMap(found -> found.faults().stream())
+                                    .flatMap(create -> create.faults().stream())
                                     .forEach(fault -> faults.add(LocalFaults.of(member.name(), fault, Instant.now())));
                 }
             }
@@ -227,25 +227,25 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public void stopAll() {
-        given().ifPresent(LocalCluster::stopAndClose);
+        takeCluster().ifPresent(LocalCluster::stopAndClose);
     }
 
     @Override
     public void close() {
-        given().ifPresent(LocalCluster::close);
+        takeCluster().ifPresent(LocalCluster::close);
     }
 
-    private synchronized Optional<LocalCluster> given() {
-        Optional<LocalCluster> given = current();
+    private synchronized Optional<LocalCluster> takeCluster() {
+        Optional<LocalCluster> takeCluster = current();
         cluster = null;
-        return given;
+        return takeCluster;
     }
 
     private synchronized LocalCluster opened(ClusterSpec spec, Consumer<ClusterEvent> events)
             throws ClusterException, InterruptedException {
         if (cluster == null) {
-            ClusterSpec wish = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
-            cluster = LocalCluster.open(folder, wish, NodeRuntime.find(), events::accept);
+            ClusterSpec requested = new KnownCluster(folder).exists() ? ClusterSpec.ANY : spec;
+            cluster = LocalCluster.open(folder, requested, NodeRuntime.find(), events::accept);
         }
         return cluster;
     }

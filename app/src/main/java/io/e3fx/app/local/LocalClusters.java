@@ -9,7 +9,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberMemory;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class LocalClusters implements AutoCloseable {
     private final Queue<ClusterControl> opened = new ConcurrentLinkedQueue<>();
     private final ReadOnlyObjectWrapper<List<Known>> known = new ReadOnlyObjectWrapper<>(List.of());
     private final List<Consumer<LocalViewModel>> listeners = new ArrayList<>();
-    private boolean isLooking;
+    private boolean isRefreshing;
     private boolean isClosed;
 
     /**
@@ -79,7 +79,7 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /** The default cluster, which the Start button starts. */
-    public LocalViewModel usual() {
+    public LocalViewModel defaultCluster() {
         return named(ClusterName.DEFAULT);
     }
 
@@ -107,22 +107,22 @@ public final class LocalClusters implements AutoCloseable {
         listeners.add(listener);
     }
 
-    /** The clusters that exist, by name, as of the last {@link #look}. */
+    /** The clusters that exist, by name, as of the last {@link #refresh}. */
     public ReadOnlyObjectProperty<List<Known>> knownProperty() {
         return known.getReadOnlyProperty();
     }
 
     /** Refreshes the clusters and their states in the background. */
-    public void look() {
-        if (!isLooking && !isClosed) {
-            isLooking = true;
+    public void refresh() {
+        if (!isRefreshing && !isClosed) {
+            isRefreshing = true;
             background.poll(
                     () -> all(home),
-                    () -> isLooking = false,
+                    () -> isRefreshing = false,
                     found -> {
                         if (!found.equals(known.get())) {
                             known.set(found);
-                            usual().lookForAddresses();
+                            defaultCluster().refreshAddresses();
                         }
                     },
                     _ -> {});
@@ -145,7 +145,7 @@ public final class LocalClusters implements AutoCloseable {
      * @param done receives the error, if there is one
      */
     public void stop(Known cluster, Consumer<Optional<String>> done) {
-        change(known -> known.give(new Order.Down(), NodeRuntime.find()), cluster, done);
+        change(known -> known.execute(new ClusterCommand.Down(), NodeRuntime.find()), cluster, done);
     }
 
     /**
@@ -168,12 +168,12 @@ public final class LocalClusters implements AutoCloseable {
 
     private void change(ClusterChange<KnownCluster> change, Known cluster, Consumer<Optional<String>> done) {
         background.run(() -> change.attempt(new KnownCluster(cluster.folder()), texts), problem -> {
-            look();
+            refresh();
             done.accept(problem);
         });
     }
 
-    /** Stops polling the clusters when the app exits. Call {@link #giveUp} afterwards. */
+    /** Stops polling the clusters when the app exits. Call {@link #releaseAll} afterwards. */
     @Override
     public void close() {
         isClosed = true;
@@ -184,7 +184,7 @@ public final class LocalClusters implements AutoCloseable {
      * Releases all clusters and stops the members that are not set to keep running. Blocks until they exit, so do not
      * call it on the FX thread.
      */
-    public void giveUp() {
+    public void releaseAll() {
         try (ExecutorService ending = background.scheduler().executor("cluster-stop")) {
             opened.forEach(control -> ending.execute(control::close));
         }
@@ -201,7 +201,7 @@ public final class LocalClusters implements AutoCloseable {
 
     private static Known known(KnownCluster cluster) {
         try {
-            ClusterStatus seen = cluster.look();
+            ClusterStatus seen = cluster.readStatus();
             return new Known(
                     cluster.name(),
                     cluster.folder(),

@@ -15,11 +15,11 @@ public final class LocalNotifications {
      *
      * @param isWelcome whether the welcome page is shown, which reports failures itself
      */
-    public static Subscription tell(LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
+    public static Subscription install(LocalViewModel local, PageHost host, BooleanSupplier isWelcome, Texts texts) {
         return Subscription.combine(
                 local.failureProperty()
                         .subscribe(failure -> failure.filter(_ -> !isWelcome.getAsBoolean())
-                                .ifPresent(now -> host.warn(now.sentence()))),
+                                .ifPresent(now -> host.warn(now.message()))),
                 local.originProperty().subscribe(origin -> {
                     if (origin == ClusterControl.Origin.FOUND) {
                         host.offer(texts.get("local.found"), texts.get("local.stop"), local::stop);

@@ -12,7 +12,7 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -41,10 +41,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     /**
      * A failure to show to the user.
      *
-     * @param sentence what failed and what to do
+     * @param message what failed and what to do
      * @param running the cluster's endpoints, if another process is already running it
      */
-    public record Failure(String sentence, List<Endpoint> running) {}
+    public record Failure(String message, List<Endpoint> running) {}
 
     private final ClusterControl control;
     private final ClusterTexts texts;
@@ -53,7 +53,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final FxBatch<ClusterEvent> events;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.STOPPED);
     private final ReadOnlyObjectWrapper<StartProgress> progress =
-            new ReadOnlyObjectWrapper<>(StartProgress.beginning());
+            new ReadOnlyObjectWrapper<>(StartProgress.initial());
     private final ReadOnlyObjectWrapper<Optional<Failure>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Endpoint>> endpoints = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<Endpoint>> addresses = new ReadOnlyObjectWrapper<>(List.of());
@@ -62,9 +62,9 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final ReadOnlyBooleanWrapper keptRunning = new ReadOnlyBooleanWrapper();
     private final Set<String> stopping = new HashSet<>();
     private final LocalFaults faults;
-    private int orders;
-    private boolean standsStill;
-    private boolean isLooking;
+    private int runningCommands;
+    private boolean isStopped;
+    private boolean isPolling;
     private boolean isClosed;
 
     public LocalViewModel(ClusterControl control, ClusterTexts texts, Background background) {
@@ -74,7 +74,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         this.faults = new LocalFaults(control::faults, background, background.scheduler());
         this.experiments = new ExperimentsViewModel(control.folder(), background);
         this.events = new FxBatch<>(background.mailbox(), this::accept);
-        lookForAddresses();
+        refreshAddresses();
     }
 
     public ReadOnlyObjectProperty<Phase> phaseProperty() {
@@ -119,7 +119,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /** Whether this is the default cluster, which the Start button starts. */
-    public boolean isUsual() {
+    public boolean isDefault() {
         return name().equals(ClusterName.DEFAULT);
     }
 
@@ -142,9 +142,9 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
             return;
         }
         phase.set(Phase.STARTING);
-        standsStill = false;
+        isStopped = false;
         failure.set(Optional.empty());
-        progress.set(StartProgress.beginning());
+        progress.set(StartProgress.initial());
         background.run(() -> control.start(spec, this::prepared, events::add), outcome -> started(outcome, ready));
     }
 
@@ -152,7 +152,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     public void adopt(Consumer<List<Endpoint>> ready) {
         background.run(() -> control.adopt(events::add), found -> {
             if (found.isPresent() && phase.get() == Phase.STOPPED) {
-                runs(found.get(), ready);
+                onRunning(found.get(), ready);
             }
         });
     }
@@ -164,10 +164,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         }
         boolean isWanted = !keptRunning.get();
         background.run(
-                () -> control.stay(
-                        isWanted ? ClusterControl.Staying.KEPT_RUNNING : ClusterControl.Staying.ENDS_WITH_APP),
+                () -> control.setLifetime(
+                        isWanted ? ClusterControl.Lifetime.KEPT_RUNNING : ClusterControl.Lifetime.ENDS_WITH_APP),
                 problem -> {
-                    say(problem);
+                    report(problem);
                     if (phase.get() == Phase.RUNNING && problem.isEmpty()) {
                         keptRunning.set(isWanted);
                     }
@@ -192,15 +192,15 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         background.run(
                 () -> {
                     end.run();
-                    return control.standsStill();
+                    return control.isStopped();
                 },
                 nothingRuns -> {
                     endpoints.set(List.of());
                     origin.set(ClusterControl.Origin.STARTED);
                     keptRunning.set(false);
-                    standsStill = nothingRuns;
+                    isStopped = nothingRuns;
                     phase.set(Phase.STOPPED);
-                    lookForAddresses();
+                    refreshAddresses();
                 });
     }
 
@@ -209,16 +209,16 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
      * check, so poll it.
      */
     @Override
-    public boolean standsStill() {
+    public boolean isStopped() {
         if (phase.get() != Phase.STOPPED) {
             return false;
         }
-        if (!isLooking) {
-            isLooking = true;
+        if (!isPolling) {
+            isPolling = true;
             background.poll(
-                    control::standsStill, () -> isLooking = false, nothingRuns -> standsStill = nothingRuns, _ -> {});
+                    control::isStopped, () -> isPolling = false, nothingRuns -> isStopped = nothingRuns, _ -> {});
         }
-        return standsStill;
+        return isStopped;
     }
 
     /** Called when the app exits. The caller is responsible for releasing the cluster. */
@@ -248,37 +248,37 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     @Override
     public boolean isBusy() {
-        return orders > 0;
+        return runningCommands > 0;
     }
 
     @Override
-    public void carryOut(Order order) {
-        if (order instanceof Order.Stop(String member)) {
-            terminate(member, order);
-        } else if (order instanceof Order.Kill(String member)) {
-            terminate(member, order);
-        } else if (order instanceof Order.StartAfter) {
+    public void execute(ClusterCommand command) {
+        if (command instanceof ClusterCommand.Stop(String member)) {
+            terminate(member, command);
+        } else if (command instanceof ClusterCommand.Kill(String member)) {
+            terminate(member, command);
+        } else if (command instanceof ClusterCommand.StartAfter) {
             // A failed start is reported by a cluster event.
             failure.set(Optional.empty());
-            submit(order, _ -> {});
+            submit(command, _ -> {});
         } else {
             // Cleared first, so that a repeated error is shown again.
             failure.set(Optional.empty());
-            orders++;
-            submit(order, problem -> {
-                orders--;
-                say(problem);
+            runningCommands++;
+            submit(command, problem -> {
+                runningCommands--;
+                report(problem);
             });
         }
     }
 
-    private void terminate(String member, Order order) {
+    private void terminate(String member, ClusterCommand command) {
         stopping.add(member);
-        submit(order, _ -> stopping.remove(member));
+        submit(command, _ -> stopping.remove(member));
     }
 
-    private void submit(Order order, Consumer<Optional<String>> done) {
-        ClusterChange<Order.Receiver> change = receiver -> receiver.carryOut(order);
+    private void submit(ClusterCommand command, Consumer<Optional<String>> done) {
+        ClusterChange<ClusterCommand.Receiver> change = receiver -> receiver.executeCommand(command);
         background.run(() -> control.orders().flatMap(receiver -> change.attempt(receiver, texts)), done);
     }
 
@@ -287,8 +287,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         return control.log(member);
     }
 
-    private void say(Optional<String> problem) {
-        failure.set(problem.map(sentence -> new Failure(sentence, List.of())));
+    private void report(Optional<String> problem) {
+        failure.set(problem.map(message -> new Failure(message, List.of())));
     }
 
     private void prepared(List<MemberLayout> members) {
@@ -310,33 +310,33 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
             next = next.after(event);
         }
         progress.set(next);
-        if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::isOfMembers)) {
+        if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::affectsMembership)) {
             endpoints.set(control.endpoints());
         }
-        if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::isOfHealth)) {
-            say(control.trouble());
-            lookForAddresses();
+        if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::affectsHealth)) {
+            report(control.failureMessage());
+            refreshAddresses();
         }
     }
 
-    void lookForAddresses() {
+    void refreshAddresses() {
         if (!isClosed) {
             background.run(control::addresses, addresses::set);
         }
     }
 
-    private static boolean isOfHealth(ClusterEvent event) {
+    private static boolean affectsHealth(ClusterEvent event) {
         return event instanceof ClusterEvent.Died
                 || event instanceof ClusterEvent.Paused
                 || event instanceof ClusterEvent.Ready;
     }
 
-    private static boolean isOfMembers(ClusterEvent event) {
+    private static boolean affectsMembership(ClusterEvent event) {
         return event instanceof ClusterEvent.Added || event instanceof ClusterEvent.Removed;
     }
 
     /** Releases the cluster when another process shuts it down, because that process waits for the release. */
-    private void giveUpWhenDown() {
+    private void releaseWhenDown() {
         background.run(
                 () -> {
                     control.awaitDown();
@@ -354,25 +354,25 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
             return;
         }
         switch (outcome) {
-            case ClusterControl.Outcome.Ready now -> runs(now, ready);
+            case ClusterControl.Outcome.Ready now -> onRunning(now, ready);
             case ClusterControl.Outcome.Failed failed -> {
                 progress.set(progress.get().failed());
-                failure.set(Optional.of(new Failure(failed.sentence(), failed.running())));
+                failure.set(Optional.of(new Failure(failed.message(), failed.running())));
                 phase.set(Phase.STOPPED);
             }
             case ClusterControl.Outcome.Cancelled _ -> phase.set(Phase.STOPPED);
         }
     }
 
-    private void runs(ClusterControl.Outcome.Ready now, Consumer<List<Endpoint>> ready) {
+    private void onRunning(ClusterControl.Outcome.Ready now, Consumer<List<Endpoint>> ready) {
         endpoints.set(now.endpoints());
         keptRunning.set(now.origin() == ClusterControl.Origin.FOUND);
         origin.set(now.origin());
         phase.set(Phase.RUNNING);
-        giveUpWhenDown();
-        lookForAddresses();
+        releaseWhenDown();
+        refreshAddresses();
         ready.accept(now.endpoints());
-        say(control.trouble());
+        report(control.failureMessage());
     }
 
     /** Applies a preference at each start and when it changes. A cluster that was found running keeps its own setting. */

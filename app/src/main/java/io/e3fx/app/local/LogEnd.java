@@ -10,7 +10,7 @@ import java.util.List;
 record LogEnd(String text) {
 
     /** Several thousand lines; a member's log itself has at most 4 MiB. */
-    static final int MOST_CHARACTERS = 500_000;
+    static final int MAX_CHARACTERS = 500_000;
 
     static final LogEnd EMPTY = new LogEnd("");
 
@@ -20,10 +20,10 @@ record LogEnd(String text) {
             return this;
         }
         String all = text + String.join("\n", lines) + "\n";
-        if (all.length() <= MOST_CHARACTERS) {
+        if (all.length() <= MAX_CHARACTERS) {
             return new LogEnd(all);
         }
-        int cut = all.indexOf('\n', all.length() - MOST_CHARACTERS - 1) + 1;
-        return new LogEnd(all.substring(cut == all.length() ? cut - MOST_CHARACTERS : cut));
+        int cut = all.indexOf('\n', all.length() - MAX_CHARACTERS - 1) + 1;
+        return new LogEnd(all.substring(cut == all.length() ? cut - MAX_CHARACTERS : cut));
     }
 }

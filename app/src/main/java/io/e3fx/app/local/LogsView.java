@@ -79,10 +79,10 @@ final class LogsView extends BorderPane implements AutoCloseable {
             }
         });
         subscriptions.add(members.cardsProperty().subscribe(this::showNames));
-        subscriptions.add(model.memberProperty().subscribe(_ -> showChosen()));
+        subscriptions.add(model.memberProperty().subscribe(_ -> showSelected()));
         subscriptions.add(model.textProperty().subscribe(this::show));
         subscriptions.add(buffer.stateProperty().subscribe((_, _) -> moved()));
-        subscriptions.add(sceneProperty().subscribe(scene -> model.setSeen(scene != null)));
+        subscriptions.add(sceneProperty().subscribe(scene -> model.setVisible(scene != null)));
     }
 
     @Override
@@ -100,7 +100,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
             names.getChildren().remove(1, names.getChildren().size());
             now.forEach(name -> names.getChildren().add(button(Optional.of(name), name)));
             model.setMembers(now);
-            showChosen();
+            showSelected();
         }
     }
 
@@ -112,12 +112,12 @@ final class LogsView extends BorderPane implements AutoCloseable {
         button.getStyleClass().add(Styles.SMALL);
         button.setOnAction(_ -> {
             model.select(member);
-            showChosen();
+            showSelected();
         });
         return button;
     }
 
-    private void showChosen() {
+    private void showSelected() {
         Optional<String> selected = model.memberProperty().get();
         names.getChildren().forEach(node -> ((ToggleButton) node).setSelected(selected.equals(node.getUserData())));
     }

@@ -19,9 +19,9 @@ import javafx.beans.property.SimpleBooleanProperty;
 public final class LogsViewModel implements AutoCloseable {
 
     /** Frequent enough to look live. */
-    private static final Duration PAUSE = Duration.ofMillis(400);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
 
-    private static final int MOST_LINES = 5_000;
+    private static final int MAX_LINES = 5_000;
 
     private final LocalViewModel local;
     private final Latest reading;
@@ -30,7 +30,7 @@ public final class LogsViewModel implements AutoCloseable {
     private final BooleanProperty follows = new SimpleBooleanProperty(true);
     private List<String> members = List.of();
     private LogEnd end = LogEnd.EMPTY;
-    private boolean isSeen;
+    private boolean isVisible;
 
     public LogsViewModel(LocalViewModel local, Background background) {
         this.local = local;
@@ -58,7 +58,7 @@ public final class LogsViewModel implements AutoCloseable {
     }
 
     /** Shows the log of this member, and follows it. */
-    public void choose(String name) {
+    public void selectMember(String name) {
         select(Optional.of(name));
     }
 
@@ -81,8 +81,8 @@ public final class LogsViewModel implements AutoCloseable {
     }
 
     /** Sets whether the view is visible. Logs are read only while it is. */
-    void setSeen(boolean isSeen) {
-        this.isSeen = isSeen;
+    void setVisible(boolean isVisible) {
+        this.isVisible = isVisible;
         read();
     }
 
@@ -94,7 +94,7 @@ public final class LogsViewModel implements AutoCloseable {
     /** Starts over, because a cancelled read may have lost lines. */
     private void read() {
         reading.cancel();
-        if (isSeen && follows.get()) {
+        if (isVisible && follows.get()) {
             List<String> names = member.get().map(List::of).orElse(members);
             reading.run(() -> first(names), this::begin);
         }
@@ -105,20 +105,20 @@ public final class LogsViewModel implements AutoCloseable {
     private First first(List<String> names) {
         var tail = new MergedLogs(
                 names.stream().flatMap(name -> local.log(name).stream()).toList(), (_, prefix) -> prefix);
-        return new First(tail, lines(() -> tail.last(MOST_LINES)));
+        return new First(tail, lines(() -> tail.last(MAX_LINES)));
     }
 
     private void begin(First first) {
         end = LogEnd.EMPTY.with(first.lines());
         text.set(end.text());
-        goOn(first.tail());
+        poll(first.tail());
     }
 
-    private void goOn(MergedLogs tail) {
-        reading.run(PAUSE, () -> lines(tail::next), lines -> {
+    private void poll(MergedLogs tail) {
+        reading.run(POLL_INTERVAL, () -> lines(tail::next), lines -> {
             end = end.with(lines);
             text.set(end.text());
-            goOn(tail);
+            poll(tail);
         });
     }
 

@@ -36,9 +36,9 @@ public final class MemoryDialog extends RequestDialog {
     @Override
     protected void send() {
         try {
-            clusters.setMemory(cluster, memory.value(), problem -> problem.ifPresentOrElse(this::refuse, this::close));
+            clusters.setMemory(cluster, memory.value(), problem -> problem.ifPresentOrElse(this::showError, this::close));
         } catch (IllegalArgumentException _) {
-            refuse(texts.get("clusterMemory.invalid"));
+            showError(texts.get("clusterMemory.invalid"));
         }
     }
 }

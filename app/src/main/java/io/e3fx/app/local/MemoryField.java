@@ -19,7 +19,7 @@ final class MemoryField extends VBox {
         getChildren()
                 .addAll(
                         RequestDialog.field(texts.get("clusterMemory.field"), input),
-                        RequestDialog.sentence(texts.get("clusterMemory.hint")));
+                        RequestDialog.message(texts.get("clusterMemory.hint")));
         getStyleClass().add("field");
     }
 

@@ -8,10 +8,10 @@ import java.util.List;
 /** The rules for the name and size of a new local cluster. Stateless. */
 public final class NewCluster {
 
-    public static final int USUAL_SIZE = 3;
+    public static final int DEFAULT_SIZE = 3;
 
     /** Odd sizes only: an even size tolerates no more failures than the odd size below it. */
-    static final List<Integer> SIZES = List.of(1, USUAL_SIZE, 5, 7);
+    static final List<Integer> SIZES = List.of(1, DEFAULT_SIZE, 5, 7);
 
     /** Whether a name can be used. */
     enum Verdict {
@@ -41,7 +41,7 @@ public final class NewCluster {
     }
 
     /** The number of members that can fail without losing quorum. */
-    static int mayFail(int members) {
+    static int faultTolerance(int members) {
         return (members - 1) / 2;
     }
 }

@@ -35,7 +35,7 @@ public final class NewClusterDialog extends RequestDialog {
     private final Texts texts;
     private final BiConsumer<String, ClusterSpec> start;
     private final TextField name = new TextField();
-    private final Label remark = Nodes.paragraph("", "dialog-sentence");
+    private final Label note = Nodes.paragraph("", "dialog-sentence");
     private final MemoryField memory;
     private final PathField from;
     private final Background background;
@@ -74,7 +74,7 @@ public final class NewClusterDialog extends RequestDialog {
                         ? taken
                         : Stream.concat(taken.stream(), Stream.of(ClusterName.DEFAULT))
                                 .toList()));
-        members = snapshot.isEmpty() ? NewCluster.USUAL_SIZE : 1;
+        members = snapshot.isEmpty() ? NewCluster.DEFAULT_SIZE : 1;
         from = new PathField("new-cluster-from", texts);
         from.typed().setText(snapshot.map(Path::toString).orElse(""));
         from.typed().setAccessibleText(texts.get("newCluster.from"));
@@ -84,12 +84,12 @@ public final class NewClusterDialog extends RequestDialog {
                 .addAll(
                         field(texts.get("newCluster.name"), name),
                         field(texts.get("newCluster.members"), sizes()),
-                        remark,
+                        note,
                         memory,
                         field(texts.get("newCluster.from"), from),
                         laterWrites);
         laterWrites.setId("new-cluster-later-writes");
-        choose(members);
+        selectSize(members);
         from.typed().textProperty().subscribe(() -> {
             checking.unsubscribe();
             showCheck(Optional.empty());
@@ -129,14 +129,14 @@ public final class NewClusterDialog extends RequestDialog {
         String typed = name.getText().strip();
         switch (NewCluster.check(typed, taken)) {
             case GOOD -> start(typed);
-            case NO_NAME -> refuse(texts.get("newCluster.noName"));
-            case TAKEN -> refuse(texts.get("newCluster.taken", typed));
+            case NO_NAME -> showError(texts.get("newCluster.noName"));
+            case TAKEN -> showError(texts.get("newCluster.taken", typed));
         }
     }
 
     private void start(String cluster) {
         if (from.path().isEmpty() && !from.typed().getText().isBlank()) {
-            refuse(texts.get("snapshot.error.path"));
+            showError(texts.get("snapshot.error.path"));
             return;
         }
         ClusterSpec spec;
@@ -148,7 +148,7 @@ public final class NewClusterDialog extends RequestDialog {
                     memory.value(),
                     from.path().map(SavedCluster::new));
         } catch (IllegalArgumentException _) {
-            refuse(texts.get("clusterMemory.invalid"));
+            showError(texts.get("clusterMemory.invalid"));
             return;
         }
         if (spec.from().isPresent() && !isChecked) {
@@ -171,15 +171,15 @@ public final class NewClusterDialog extends RequestDialog {
             button.setOnAction(_ -> {
                 // Clicking the selected size must not deselect it.
                 button.setSelected(true);
-                choose(size);
+                selectSize(size);
             });
             sizes.getChildren().add(button);
         }
         return sizes;
     }
 
-    private void choose(int size) {
+    private void selectSize(int size) {
         members = size;
-        remark.setText(texts.get("newCluster.remark", NewCluster.mayFail(size)));
+        note.setText(texts.get("newCluster.remark", NewCluster.faultTolerance(size)));
     }
 }

@@ -38,7 +38,7 @@ public record StartProgress(List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    public static StartProgress beginning() {
+    public static StartProgress initial() {
         return new StartProgress(List.of(new Step(new Subject.Preparation(), State.UNDER_WAY, "")));
     }
 
@@ -54,9 +54,9 @@ public record StartProgress(List<Step> steps) {
     /** Returns the progress after the event. */
     public StartProgress after(ClusterEvent event) {
         return switch (event) {
-            case ClusterEvent.PortsChosen _,
+            case ClusterEvent.PortsAssigned _,
                     ClusterEvent.PortShifted _,
-                    ClusterEvent.PortsOfOther _,
+                    ClusterEvent.PortsOwnedByOtherCluster _,
                     ClusterEvent.Paused _,
                     ClusterEvent.Resumed _,
                     ClusterEvent.Isolated _,
@@ -68,8 +68,8 @@ public record StartProgress(List<Step> steps) {
                     ClusterEvent.Wiped _,
                     ClusterEvent.ChangeUnfinished _,
                     ClusterEvent.WaitingForSpace _ -> this;
-            case ClusterEvent.ProcessStarted started -> begun(started.member());
-            case ClusterEvent.ProcessFound found -> begun(found.member());
+            case ClusterEvent.ProcessStarted started -> alreadyStarted(started.member());
+            case ClusterEvent.ProcessFound found -> alreadyStarted(found.member());
             case ClusterEvent.Listening(var member, var endpoint) ->
                 become(new Subject.Member(member), State.UNDER_WAY, endpoint.toString())
                         .change(
@@ -86,7 +86,7 @@ public record StartProgress(List<Step> steps) {
         };
     }
 
-    private StartProgress begun(String member) {
+    private StartProgress alreadyStarted(String member) {
         return become(new Subject.Member(member), State.UNDER_WAY, "");
     }
 

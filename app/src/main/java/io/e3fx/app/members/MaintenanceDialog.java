@@ -5,7 +5,7 @@ import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MaintenanceViewModel.Action;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.icons.Icon;
 import java.io.File;
 import java.nio.file.InvalidPathException;
@@ -56,15 +56,15 @@ final class MaintenanceDialog extends RequestDialog {
         this.context = context;
         this.start = start;
         this.revision = model.newestIndex();
-        Label sentence = Nodes.paragraph(text(".sentence"), "dialog-sentence");
-        content().getChildren().add(sentence);
+        Label message = Nodes.paragraph(text(".sentence"), "dialog-sentence");
+        content().getChildren().add(message);
         typed.setId("maintenance-typed");
         switch (kind) {
             case RECLAIM -> {
                 for (String step : List.of("compact", "defragment", "disarm")) {
                     content()
                             .getChildren()
-                            .add(sentence(
+                            .add(message(
                                     context.texts().get("maintenance.RECLAIM.step." + step, Texts.number(revision))));
                 }
                 markDestructive();
@@ -79,7 +79,7 @@ final class MaintenanceDialog extends RequestDialog {
             case SNAPSHOT -> content().getChildren().add(fileField());
             case MOVE_LEADER -> {
                 next.getItems()
-                        .setAll(model.heirs().stream().map(MemberView::name).toList());
+                        .setAll(model.leaderCandidates().stream().map(ObservedMember::name).toList());
                 next.getSelectionModel().selectFirst();
                 next.setId("maintenance-next");
                 content().getChildren().add(field(text(".field"), next));
@@ -88,7 +88,7 @@ final class MaintenanceDialog extends RequestDialog {
         }
         String caveat = model.caveat(kind);
         if (!caveat.isEmpty()) {
-            content().getChildren().add(sentence(caveat));
+            content().getChildren().add(message(caveat));
         }
     }
 
@@ -109,10 +109,10 @@ final class MaintenanceDialog extends RequestDialog {
             case DEFRAGMENT -> start(model::defragment);
             case SNAPSHOT -> snapshot();
             case MOVE_LEADER ->
-                model.heirs().stream()
+                model.leaderCandidates().stream()
                         .filter(member -> member.name().equals(next.getValue()))
                         .findFirst()
-                        .ifPresentOrElse(heir -> start(() -> model.moveLeader(heir)), () -> refuse(text(".wrong")));
+                        .ifPresentOrElse(candidate -> start(() -> model.moveLeader(candidate)), () -> showError(text(".wrong")));
             case DISARM -> start(model::disarm);
         }
     }
@@ -128,7 +128,7 @@ final class MaintenanceDialog extends RequestDialog {
         } catch (NumberFormatException _) {
             // Reported below.
         }
-        refuse(context.texts().get("maintenance.COMPACT.wrong", Long.toString(newest)));
+        showError(context.texts().get("maintenance.COMPACT.wrong", Long.toString(newest)));
     }
 
     private void snapshot() {
@@ -141,7 +141,7 @@ final class MaintenanceDialog extends RequestDialog {
         } catch (InvalidPathException _) {
             // Reported below.
         }
-        refuse(text(".wrong"));
+        showError(text(".wrong"));
     }
 
     private void start(Runnable work) {
@@ -168,9 +168,9 @@ final class MaintenanceDialog extends RequestDialog {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(text(".title"));
         chooser.setInitialFileName(String.valueOf(typedBefore.getFileName()));
-        File chosen = chooser.showSaveDialog(owner);
-        if (chosen != null) {
-            typed.setText(chosen.getPath());
+        File selected = chooser.showSaveDialog(owner);
+        if (selected != null) {
+            typed.setText(selected.getPath());
         }
     }
 

@@ -65,11 +65,11 @@ public final class MaintenanceTool implements Tool {
                 members.clusterProperty()::get,
                 context.background(),
                 context.texts(),
-                context.sentences());
+                context.failureMessages());
         commands.on(RECLAIM, () -> {
             if (page.safeguard().mayMaintain()) {
                 commands.run(OPEN);
-                model.look(() -> askIfPossible(model, Action.RECLAIM));
+                model.refresh(() -> confirmIfPossible(model, Action.RECLAIM));
             }
         });
         // The palette finds RECLAIM in the menu.
@@ -80,28 +80,28 @@ public final class MaintenanceTool implements Tool {
                 .map(action -> new PaletteAction(
                         page.text("maintenance.title"), page.text("maintenance." + action + ".title"), () -> {
                             commands.run(OPEN);
-                            model.look(() -> askIfPossible(model, action));
+                            model.refresh(() -> confirmIfPossible(model, action));
                         }))
                 .toList());
         return new MaintenanceView(
-                model, page.safeguard().readOnlyProperty(), action -> ask(model, action), context.texts());
+                model, page.safeguard().readOnlyProperty(), action -> confirm(model, action), context.texts());
     }
 
-    private void askIfPossible(MaintenanceViewModel model, Action action) {
+    private void confirmIfPossible(MaintenanceViewModel model, Action action) {
         if (model.isPossible(action)) {
-            ask(model, action);
+            confirm(model, action);
         } else {
             page.host().warn(page.text("palette.notPossible", page.text("maintenance." + action + ".title")));
         }
     }
 
-    private void ask(MaintenanceViewModel model, Action action) {
+    private void confirm(MaintenanceViewModel model, Action action) {
         String what = page.text("maintenance." + action + ".title");
         new MaintenanceDialog(page.host().window(), action, model, page.context(), work -> {
                     if (action.isRead()) {
                         work.run();
                     } else {
-                        page.safeguard().sure(what, work);
+                        page.safeguard().confirmIfProduction(what, work);
                     }
                 })
                 .show();

@@ -8,7 +8,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MaintenanceViewModel.Action;
 import io.e3fx.app.members.MaintenanceViewModel.Progress;
 import io.e3fx.app.session.ClusterMaintenance.Overview;
-import io.e3fx.app.session.ClusterMaintenance.Told;
+import io.e3fx.app.session.ClusterMaintenance.MemberReport;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.text.Sizes;
@@ -41,19 +41,19 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
     private final Texts texts;
     private final Banner denial = new Banner();
     private final Map<Action, Button> buttons = new EnumMap<>(Action.class);
-    private final TableView<Told> table = new TableView<>();
+    private final TableView<MemberReport> table = new TableView<>();
     private final ProgressBar bar = new ProgressBar();
     private final Label state = Nodes.label("", "footer-text");
-    private final Button end;
+    private final Button cancel;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates the view. The model polls the members while the view is in a scene.
      *
-     * @param ask opens the dialog for an operation
+     * @param confirm opens the dialog for an operation
      */
     public MaintenanceView(
-            MaintenanceViewModel model, ObservableValue<Boolean> isReadOnly, Consumer<Action> ask, Texts texts) {
+            MaintenanceViewModel model, ObservableValue<Boolean> isReadOnly, Consumer<Action> confirm, Texts texts) {
         this.model = model;
         this.isReadOnly = isReadOnly;
         this.texts = texts;
@@ -62,7 +62,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         actions.setAlignment(Pos.CENTER_LEFT);
         actions.getStyleClass().add("tool-head");
         for (Action action : Action.values()) {
-            Button button = Nodes.button(icon(action), texts.get("maintenance." + action), () -> ask.accept(action));
+            Button button = Nodes.button(icon(action), texts.get("maintenance." + action), () -> confirm.accept(action));
             button.setId("maintenance-" + action);
             button.setMinWidth(USE_PREF_SIZE);
             buttons.put(action, button);
@@ -70,18 +70,18 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         }
         denial.setId("maintenance-denial");
         buildTable();
-        end = Nodes.button(Icon.STOP, texts.get("maintenance.end"), model::end, Styles.SMALL);
-        end.setId("maintenance-end");
-        end.setMinWidth(USE_PREF_SIZE);
+        cancel = Nodes.button(Icon.STOP, texts.get("maintenance.end"), model::cancel, Styles.SMALL);
+        cancel.setId("maintenance-end");
+        cancel.setMinWidth(USE_PREF_SIZE);
         state.setId("maintenance-state");
         state.setWrapText(true);
         HBox.setHgrow(state, Priority.ALWAYS);
-        HBox foot = new HBox(bar, state, end);
-        foot.getStyleClass().add("pane-footer");
+        HBox footer = new HBox(bar, state, cancel);
+        footer.getStyleClass().add("pane-footer");
         setMinHeight(0);
         setTop(new VBox(actions, denial));
         setCenter(table);
-        setBottom(foot);
+        setBottom(footer);
         subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
         subscriptions.add(model.overviewProperty().subscribe(this::show));
         subscriptions.add(model.progressProperty().subscribe(this::show));
@@ -112,17 +112,17 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         table.setAccessibleText(texts.get("maintenance.accessible"));
         table.getStyleClass().add(Styles.DENSE);
         table.setPlaceholder(Nodes.label(texts.get("members.asking"), "remark"));
-        table.getColumns().add(column("member", 160, told -> told.member().name()));
+        table.getColumns().add(column("member", 160, report -> report.member().name()));
         table.getColumns().add(column("role", 140, this::role));
-        table.getColumns().add(column("version", 100, told -> of(told, Maintenance.Status::version)));
-        table.getColumns().add(column("bytes", 140, told -> of(told, one -> Sizes.text(one.bytes()))));
-        table.getColumns().add(column("inUse", 140, told -> of(told, one -> Sizes.text(one.bytesInUse()))));
+        table.getColumns().add(column("version", 100, report -> of(report, Maintenance.Status::version)));
+        table.getColumns().add(column("bytes", 140, report -> of(report, one -> Sizes.text(one.bytes()))));
+        table.getColumns().add(column("inUse", 140, report -> of(report, one -> Sizes.text(one.bytesInUse()))));
         table.getColumns().add(column("quota", 200, this::quota));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
 
-    private TableColumn<Told, String> column(String name, double width, Function<Told, String> text) {
-        TableColumn<Told, String> column = new TableColumn<>(texts.get("maintenance.column." + name));
+    private TableColumn<MemberReport, String> column(String name, double width, Function<MemberReport, String> text) {
+        TableColumn<MemberReport, String> column = new TableColumn<>(texts.get("maintenance.column." + name));
         column.setPrefWidth(width);
         column.setSortable(false);
         column.setReorderable(false);
@@ -130,36 +130,36 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         return column;
     }
 
-    private static String of(Told told, Function<Maintenance.Status, String> text) {
-        return told.status().map(text).orElse(NOTHING);
+    private static String of(MemberReport report, Function<Maintenance.Status, String> text) {
+        return report.status().map(text).orElse(NOTHING);
     }
 
-    private String quota(Told told) {
-        OptionalLong quota = told.quotaBytes();
+    private String quota(MemberReport report) {
+        OptionalLong quota = report.quotaBytes();
         if (quota.isEmpty()) {
-            return of(told, _ -> texts.get("maintenance.quota.unknown"));
+            return of(report, _ -> texts.get("maintenance.quota.unknown"));
         }
         return quota.getAsLong() == Long.MAX_VALUE
                 ? texts.get("maintenance.quota.none")
                 : Sizes.text(quota.getAsLong());
     }
 
-    private String role(Told told) {
-        boolean isLearner = told.status().filter(Maintenance.Status::isLearner).isPresent();
-        return isLearner ? texts.get("maintenance.learner") : model.role(told.member());
+    private String role(MemberReport report) {
+        boolean isLearner = report.status().filter(Maintenance.Status::isLearner).isPresent();
+        return isLearner ? texts.get("maintenance.learner") : model.role(report.member());
     }
 
     private void show(Overview overview) {
-        int chosen = table.getSelectionModel().getSelectedIndex();
+        int selected = table.getSelectionModel().getSelectedIndex();
         table.getItems().setAll(overview.members());
-        table.getSelectionModel().select(chosen);
+        table.getSelectionModel().select(selected);
         showDenial(overview);
         showPossible();
     }
 
     private void showDenial(Overview overview) {
-        if (overview.isRefused()) {
-            denial.say(Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
+        if (overview.isRejected()) {
+            denial.display(Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
         } else {
             denial.hide();
         }
@@ -173,20 +173,20 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
     private void show(Optional<Progress> progress) {
         boolean hasSteps = progress.filter(now -> now.action().hasSteps()).isPresent();
         Nodes.show(bar, hasSteps);
-        Nodes.show(end, hasSteps);
-        state.setText(progress.map(this::words)
+        Nodes.show(cancel, hasSteps);
+        state.setText(progress.map(this::describe)
                 .orElseGet(() -> model.outcomeProperty().get().isEmpty()
                         ? texts.get("maintenance.remark")
                         : model.outcomeProperty().get()));
         progress.ifPresent(now -> {
             bar.setProgress(now.share());
-            end.setDisable(now.isEnding());
+            cancel.setDisable(now.isCancelling());
         });
         showPossible();
     }
 
-    private String words(Progress now) {
-        if (now.isEnding()) {
+    private String describe(Progress now) {
+        if (now.isCancelling()) {
             return texts.get("tasks.ending");
         }
         return now.member().isEmpty()

@@ -7,10 +7,10 @@ import io.e3fx.app.session.ClusterMaintenance;
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.ClusterMaintenance.Overview;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.MaintenanceMembers;
-import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.ObservedMember;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import io.e3fx.text.Sizes;
@@ -54,27 +54,27 @@ public final class MaintenanceViewModel implements AutoCloseable {
      *
      * @param member the member being processed; empty if unknown
      * @param share the completed fraction, from 0 to 1
-     * @param isEnding whether cancellation was requested
+     * @param isCancelling whether cancellation was requested
      */
-    public record Progress(Action action, String member, double share, boolean isEnding) {}
+    public record Progress(Action action, String member, double share, boolean isCancelling) {}
 
     private interface Operation {
         Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException;
     }
 
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int NOT_IMPLEMENTED = 501;
 
     private final ClusterMaintenance maintenance;
-    private final Supplier<ClusterView> cluster;
+    private final Supplier<ObservedCluster> cluster;
     private final Background background;
     private final Texts texts;
-    private final ProblemTexts sentences;
+    private final FailureMessages failureMessages;
     private final ReadOnlyObjectWrapper<Overview> overview = new ReadOnlyObjectWrapper<>(Overview.NOTHING);
     private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper outcome = new ReadOnlyStringWrapper("");
     private boolean isWatched;
-    private boolean isAsking;
+    private boolean isPolling;
     private volatile boolean isEnded;
 
     /**
@@ -84,15 +84,15 @@ public final class MaintenanceViewModel implements AutoCloseable {
      */
     public MaintenanceViewModel(
             ClusterMaintenance maintenance,
-            Supplier<ClusterView> cluster,
+            Supplier<ObservedCluster> cluster,
             Background background,
             Texts texts,
-            ProblemTexts sentences) {
+            FailureMessages failureMessages) {
         this.maintenance = maintenance;
         this.cluster = cluster;
         this.background = background;
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
     }
 
     /** The status that the members last reported. */
@@ -113,31 +113,31 @@ public final class MaintenanceViewModel implements AutoCloseable {
     /** Starts or stops polling the members. */
     public void watch(boolean isWanted) {
         isWatched = isWanted;
-        if (isWanted && !isAsking) {
-            ask();
+        if (isWanted && !isPolling) {
+            poll();
         }
     }
 
-    private void ask() {
-        isAsking = true;
-        ClusterView now = cluster.get();
+    private void poll() {
+        isPolling = true;
+        ObservedCluster now = cluster.get();
         background.poll(
-                () -> maintenance.look(now),
-                () -> background.mailbox().postAfter(PAUSE, this::askAgain),
+                () -> maintenance.readOverview(now),
+                () -> background.mailbox().postAfter(POLL_INTERVAL, this::pollAgain),
                 overview::set,
                 _ -> {});
     }
 
-    void look(Runnable then) {
-        ClusterView now = cluster.get();
-        background.run(() -> maintenance.look(now), result -> {
+    void refresh(Runnable then) {
+        ObservedCluster now = cluster.get();
+        background.run(() -> maintenance.readOverview(now), result -> {
             overview.set(result);
             then.run();
         });
     }
 
-    private void askAgain() {
-        isAsking = false;
+    private void pollAgain() {
+        isPolling = false;
         watch(isWatched);
     }
 
@@ -147,18 +147,18 @@ public final class MaintenanceViewModel implements AutoCloseable {
             return false;
         }
         return switch (action) {
-            case RECLAIM -> newestIndex() > 0 && !overview.get().isRefused();
+            case RECLAIM -> newestIndex() > 0 && !overview.get().isRejected();
             case COMPACT, DEFRAGMENT ->
                 overview.get().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
                 overview.get().hasStatus() && !members().snapshotSources(false).isEmpty();
-            case MOVE_LEADER -> overview.get().hasStatus() && !heirs().isEmpty();
+            case MOVE_LEADER -> overview.get().hasStatus() && !leaderCandidates().isEmpty();
             case DISARM -> !overview.get().alarms().isEmpty();
         };
     }
 
     /** The members that leadership can be transferred to. */
-    public List<MemberView> heirs() {
+    public List<ObservedMember> leaderCandidates() {
         return members().leaderCandidates();
     }
 
@@ -188,20 +188,20 @@ public final class MaintenanceViewModel implements AutoCloseable {
         return members().missingVoters().isEmpty();
     }
 
-    private String skipped(List<MemberView> skipped) {
+    private String skipped(List<ObservedMember> skipped) {
         return skipped.isEmpty() ? "" : texts.get("maintenance.skipped", withReasons(skipped));
     }
 
-    private String withReasons(List<MemberView> members) {
+    private String withReasons(List<ObservedMember> members) {
         return members.stream()
                 .map(member -> texts.get("maintenance.skipped.member", member.name(), role(member)))
                 .collect(Collectors.joining(", "));
     }
 
     /** The member's role, or why it has none. */
-    String role(MemberView member) {
+    String role(ObservedMember member) {
         return texts.get(
-                switch (member.standing()) {
+                switch (member.observedState()) {
                     case LEADER -> "role.leader";
                     case FOLLOWER -> member.isLearner() ? "role.learner" : "role.follower";
                     case UNTOLD -> member.isLearner() ? "role.learner" : "role.untold";
@@ -229,7 +229,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
     /** Compacts to this revision, defragments each member and disarms NOSPACE. */
     public void reclaim(long revision) {
         List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
-        ClusterView members = cluster.get();
+        ObservedCluster members = cluster.get();
         start(
                 Action.RECLAIM,
                 monitor -> maintenance.reclaim(members, revision, done, monitor),
@@ -244,7 +244,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
     /** Defragments the voters that are connected to the leader. */
     public void defragment() {
         List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
-        ClusterView members = cluster.get();
+        ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
                 monitor -> maintenance.defragment(members, done, monitor),
@@ -253,13 +253,13 @@ public final class MaintenanceViewModel implements AutoCloseable {
 
     /** Saves the database in a file. */
     public void snapshot(Path file) {
-        ClusterView members = cluster.get();
+        ObservedCluster members = cluster.get();
         start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
     }
 
     /** Transfers leadership to this member. */
-    public void moveLeader(MemberView next) {
-        ClusterView members = cluster.get();
+    public void moveLeader(ObservedMember next) {
+        ObservedCluster members = cluster.get();
         start(
                 Action.MOVE_LEADER,
                 _ -> maintenance.moveLeader(members, next),
@@ -273,7 +273,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     /** Cancels the operation after its current step. */
-    public void end() {
+    public void cancel() {
         isEnded = true;
         progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.share(), true)));
     }
@@ -293,28 +293,28 @@ public final class MaintenanceViewModel implements AutoCloseable {
         isEnded = false;
         outcome.set("");
         progress.set(Optional.of(new Progress(action, "", 0, false)));
-        FxBatch<Progress> steps = FxBatch.calm(background.mailbox(), told -> {
+        FxBatch<Progress> steps = FxBatch.throttled(background.mailbox(), updates -> {
             if (progress.get().isPresent()) {
-                progress.set(Optional.of(told.getLast()));
+                progress.set(Optional.of(updates.getLast()));
             }
         });
-        List<MemberView> skipped = action.hasSteps() ? members().skipped() : List.of();
+        List<ObservedMember> skipped = action.hasSteps() ? members().skipped() : List.of();
         var _ = background.request(
                 () -> work.run(new Steps(action, steps)),
-                result -> finish(words(action, result, done, skipped)),
+                result -> finish(describe(action, result, done, skipped)),
                 failure -> finish(
                         failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
                                 ? texts.get("maintenance.none")
-                                : sentences.apply(failure) + partly(action, done)));
+                                : failureMessages.apply(failure) + partly(action, done)));
     }
 
     private void finish(String report) {
         progress.set(Optional.empty());
         outcome.set(report);
-        look(() -> {});
+        refresh(() -> {});
     }
 
-    private String words(Action action, Outcome result, Supplier<String> done, List<MemberView> notReady) {
+    private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
         // Without quorum, a snapshot comes from a member that is not ready.
         String skipped = skipped(notReady.stream()
                 .filter(member -> !(result instanceof Outcome.Saved saved
@@ -335,10 +335,10 @@ public final class MaintenanceViewModel implements AutoCloseable {
                         "maintenance.SNAPSHOT.outdated", member, Texts.number(revision), Texts.number(clusterRevision));
             case Outcome.Corrupt(String member, String details) ->
                 texts.get("maintenance.SNAPSHOT.corrupt", member, details);
-            case Outcome.Ended _ -> texts.get("maintenance.ended") + partly(action, done);
+            case Outcome.Cancelled _ -> texts.get("maintenance.ended") + partly(action, done);
 
             case Outcome.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
-            case Outcome.Unreachable(List<MemberView> members) ->
+            case Outcome.Unreachable(List<ObservedMember> members) ->
                 texts.join(
                         texts.get("maintenance.notDone"),
                         texts.get("maintenance.missing", withReasons(members)),
@@ -375,21 +375,21 @@ public final class MaintenanceViewModel implements AutoCloseable {
     /** Forwards progress to the FX thread. */
     private final class Steps implements ClusterMaintenance.Monitor {
         private final Action action;
-        private final FxBatch<Progress> told;
+        private final FxBatch<Progress> updates;
 
-        Steps(Action action, FxBatch<Progress> told) {
+        Steps(Action action, FxBatch<Progress> updates) {
             this.action = action;
-            this.told = told;
+            this.updates = updates;
         }
 
         @Override
-        public boolean isEnded() {
+        public boolean isCancelled() {
             return isEnded;
         }
 
         @Override
         public void at(String member, double share) {
-            told.add(new Progress(action, member, share, isEnded));
+            updates.add(new Progress(action, member, share, isEnded));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.app.members;
 
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public interface MemberActions {
     }
 
     /** Executes a command in the background, and shows the error if it fails. */
-    void carryOut(Order order);
+    void execute(ClusterCommand command);
 
     /** Whether a command is still running. Not observable, so poll it. */
     boolean isBusy();
@@ -28,7 +28,7 @@ public interface MemberActions {
     void stop();
 
     /** Whether the cluster is local and no member is known to be running. Not observable, so poll it. */
-    boolean standsStill();
+    boolean isStopped();
 
     /** Returns no-op actions, for a remote cluster. */
     static MemberActions none() {
@@ -44,7 +44,7 @@ public interface MemberActions {
             }
 
             @Override
-            public void carryOut(Order order) {}
+            public void execute(ClusterCommand command) {}
 
             @Override
             public boolean isBusy() {
@@ -55,7 +55,7 @@ public interface MemberActions {
             public void stop() {}
 
             @Override
-            public boolean standsStill() {
+            public boolean isStopped() {
                 return false;
             }
         };

@@ -3,7 +3,7 @@ package io.e3fx.app.members;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.time.Duration;
@@ -128,11 +128,11 @@ final class MemberCardView extends VBox {
     }
 
     void show(MembersViewModel.Card card, OptionalLong lagEntries, List<InjectedFault> injected) {
-        MemberView member = card.member();
-        MemberLook look = MemberLook.of(card, texts, clock.instant());
-        look.style(this);
-        icon.show(look.icon());
-        role.setText(look.word());
+        ObservedMember member = card.member();
+        MemberAppearance appearance = MemberAppearance.of(card, texts, clock.instant());
+        appearance.style(this);
+        icon.show(appearance.icon());
+        role.setText(appearance.word());
         url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
         copy.setDisable(member.clientUrl().isEmpty());
         term.setText(text(member.raftTerm()));
@@ -145,13 +145,13 @@ final class MemberCardView extends VBox {
         Nodes.show(failure, card.failure().isPresent());
         Nodes.show(stats, card.failure().isEmpty());
         showButtons(card);
-        setAccessibleText(texts.get("member.accessible", memberName, look.word(), url.getText()));
+        setAccessibleText(texts.get("member.accessible", memberName, appearance.word(), url.getText()));
     }
 
     private void showButtons(MembersViewModel.Card card) {
         boolean isLocal = card.process().isPresent();
         List<MemberCommand> possible =
-                MemberCommand.possible(card.process(), card.member().standing());
+                MemberCommand.possible(card.process(), card.member().observedState());
         Nodes.show(menu, isLocal);
         menu.show(possible);
         // Each button keeps its place, so that none appears under the pointer that has just clicked another.

@@ -4,7 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
     private final Texts texts;
     private final Scheduler clock;
     private final Consumer<String> copyUrl;
-    private final MemberOrders orders;
+    private final MemberCommandRunner runner;
     private final TopologyPane cards;
     private final Button add;
     private final Button stopAll;
@@ -46,13 +46,13 @@ public final class MemberCards extends VBox implements AutoCloseable {
         this.copyUrl = copyUrl;
         this.texts = texts;
         this.clock = clock;
-        orders = new MemberOrders(model, showLog, texts);
-        cards = new TopologyPane(this::card, orders::heal, texts);
+        runner = new MemberCommandRunner(model, showLog, texts);
+        cards = new TopologyPane(this::card, runner::heal, texts);
         getStyleClass().add("members");
         add = Nodes.button(
-                Icon.ADD, texts.get("members.add"), () -> orders.add(getScene().getWindow()), Styles.SMALL);
+                Icon.ADD, texts.get("members.add"), () -> runner.add(getScene().getWindow()), Styles.SMALL);
         add.setId("add-member");
-        stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), orders::stopAll, Styles.SMALL);
+        stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), runner::stopAll, Styles.SMALL);
         stopAll.setId("stop-all");
         HBox title = new HBox(
                 Nodes.label(texts.get("members.title"), "section-title"), Nodes.spacer(), maintenance, add, stopAll);
@@ -66,7 +66,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
         getChildren().addAll(title, scroll);
 
         subscriptions.add(model.cardsProperty().subscribe(_ -> show()));
-        Ticking ticking = new Ticking(clock, Duration.ofSeconds(1), this::show);
+        Ticker ticking = new Ticker(clock, Duration.ofSeconds(1), this::show);
         subscriptions.add(ticking::stop);
         subscriptions.add(sceneProperty().subscribe(scene -> {
             if (scene == null) {
@@ -96,7 +96,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
 
     private MemberCardView card(String name) {
         MemberMenu menu = new MemberMenu(
-                name, command -> orders.give(command, name, getScene().getWindow()), texts);
+                name, command -> runner.run(command, name, getScene().getWindow()), texts);
         return new MemberCardView(name, menu, copyUrl, texts, clock);
     }
 }

@@ -38,12 +38,12 @@ final class MemberChip extends Button {
         return member;
     }
 
-    void show(MemberLook look, boolean isCompact, Texts texts) {
-        look.style(this);
-        icon.show(look.icon());
-        role.setText(look.word());
+    void show(MemberAppearance appearance, boolean isCompact, Texts texts) {
+        appearance.style(this);
+        icon.show(appearance.icon());
+        role.setText(appearance.word());
         // A problem is always spelled out.
-        Nodes.show(role, !isCompact || !look.isHealthy());
-        setAccessibleText(texts.get("members.chip", member, look.word()));
+        Nodes.show(role, !isCompact || !appearance.isHealthy());
+        setAccessibleText(texts.get("members.chip", member, appearance.word()));
     }
 }

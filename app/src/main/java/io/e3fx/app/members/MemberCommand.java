@@ -1,6 +1,6 @@
 package io.e3fx.app.members;
 
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ enum MemberCommand {
     private static final List<MemberCommand> ALWAYS = List.of(LOG, WIPE, REMOVE);
 
     /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
-    static List<MemberCommand> possible(Optional<ProcessState> process, MemberView.Standing standing) {
+    static List<MemberCommand> possible(Optional<ProcessState> process, ObservedMember.ObservedState observedState) {
         if (process.isEmpty()) {
             return List.of();
         }
@@ -32,7 +32,7 @@ enum MemberCommand {
             case ProcessState.Stopped _, ProcessState.Failed _ -> List.of(START);
             case ProcessState.Starting _ -> List.of(STOP, KILL);
             case ProcessState.Running _ ->
-                standing == MemberView.Standing.FOLLOWER
+                observedState == ObservedMember.ObservedState.FOLLOWER
                         ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL)
                         : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL);
             case ProcessState.Paused _ -> List.of(RESUME, STOP, KILL);

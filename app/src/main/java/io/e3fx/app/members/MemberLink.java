@@ -1,7 +1,7 @@
 package io.e3fx.app.members;
 
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 /**
  * The link between two members, inferred from their status and the injected faults.
  *
- * @param from the lower of the two indexes into {@link ClusterView#members}
+ * @param from the lower of the two indexes into {@link ObservedCluster#members}
  * @param to the higher index
  * @param fault the most severe injected fault on the link
  * @param lag the follower's lag, if the link is replicating
@@ -28,7 +28,7 @@ record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, 
     }
 
     /** All pairs of members, in a stable order. */
-    static List<MemberLink> of(ClusterView cluster, List<InjectedFault> faults) {
+    static List<MemberLink> of(ObservedCluster cluster, List<InjectedFault> faults) {
         List<MemberLink> links = new ArrayList<>();
         for (int to = 1; to < cluster.members().size(); to++) {
             for (int from = 0; from < to; from++) {
@@ -38,9 +38,9 @@ record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, 
         return links;
     }
 
-    private static MemberLink between(int from, int to, ClusterView cluster, List<InjectedFault> faults) {
-        MemberView a = cluster.members().get(from);
-        MemberView b = cluster.members().get(to);
+    private static MemberLink between(int from, int to, ObservedCluster cluster, List<InjectedFault> faults) {
+        ObservedMember a = cluster.members().get(from);
+        ObservedMember b = cluster.members().get(to);
         Optional<InjectedFault> fault = faults.stream()
                 .filter(each -> affects(each, a, b) || affects(each, b, a))
                 .min(Comparator.comparing(InjectedFault::kind));
@@ -48,10 +48,10 @@ record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, 
             State state = fault.get().kind() == InjectedFault.Kind.PARTITION ? State.PARTITIONED : State.DELAYED;
             return new MemberLink(from, to, state, fault, OptionalLong.empty());
         }
-        Optional<MemberView> follower = cluster.leader()
+        Optional<ObservedMember> follower = cluster.leader()
                 .filter(leader -> leader.equals(a) || leader.equals(b))
                 .map(leader -> leader.equals(a) ? b : a)
-                .filter(member -> member.standing().isInTouch());
+                .filter(member -> member.observedState().isConnected());
         return new MemberLink(
                 from,
                 to,
@@ -60,7 +60,7 @@ record MemberLink(int from, int to, State state, Optional<InjectedFault> fault, 
                 follower.map(cluster::lag).orElse(OptionalLong.empty()));
     }
 
-    private static boolean affects(InjectedFault fault, MemberView member, MemberView peer) {
+    private static boolean affects(InjectedFault fault, ObservedMember member, ObservedMember peer) {
         return fault.member().equals(member.name()) && fault.affects(peer.id());
     }
 }

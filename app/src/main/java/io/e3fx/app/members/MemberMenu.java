@@ -61,9 +61,9 @@ final class MemberMenu extends MenuButton {
 
     private MenuItem item(MemberCommand command) {
         String title = texts.get("member." + command);
-        String remark = texts.get("member." + command + ".remark");
-        VBox words = new VBox(Nodes.label(title, "member-command"), Nodes.label(remark, "remark"));
-        words.setAccessibleText(title + ". " + remark);
+        String note = texts.get("member." + command + ".remark");
+        VBox words = new VBox(Nodes.label(title, "member-command"), Nodes.label(note, "remark"));
+        words.setAccessibleText(title + ". " + note);
         MenuItem item = new MenuItem("", words);
         item.setId(command + "-" + member);
         item.setOnAction(_ -> run(command));

@@ -29,30 +29,30 @@ public final class MemberPaletteTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        MemberOrders orders = new MemberOrders(
+        MemberCommandRunner runner = new MemberCommandRunner(
                 members,
                 selectLog.andThen(_ -> panes.open("logs")),
                 page.context().texts());
         commands.offer(() -> members.cardsProperty().get().stream()
-                .flatMap(card -> actions(card, orders))
+                .flatMap(card -> actions(card, runner))
                 .toList());
         commands.offer(() -> members.isLocal() && !members.actions().isBusy()
                 ? List.of(new PaletteAction(
                         page.text("palette.member"),
                         page.text("palette.addMember"),
-                        () -> orders.add(page.host().window())))
+                        () -> runner.add(page.host().window())))
                 : List.of());
     }
 
     @Override
     public void close() {}
 
-    private Stream<PaletteAction> actions(MembersViewModel.Card card, MemberOrders orders) {
+    private Stream<PaletteAction> actions(MembersViewModel.Card card, MemberCommandRunner runner) {
         String name = card.member().name();
-        return MemberCommand.possible(card.process(), card.member().standing()).stream()
+        return MemberCommand.possible(card.process(), card.member().observedState()).stream()
                 .map(command -> new PaletteAction(
                         page.text("palette.member"),
                         page.text("palette.memberAction", page.text("member." + command), name),
-                        () -> orders.give(command, name, page.host().window())));
+                        () -> runner.run(command, name, page.host().window())));
     }
 }

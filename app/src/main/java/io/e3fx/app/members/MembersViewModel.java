@@ -1,7 +1,7 @@
 package io.e3fx.app.members;
 
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class MembersViewModel {
      * @param process the process state; empty unless the member is local
      * @param failure why the process crashed or failed to start, with the path of its log
      */
-    public record Card(MemberView member, Optional<ProcessState> process, Optional<String> failure) {
+    public record Card(ObservedMember member, Optional<ProcessState> process, Optional<String> failure) {
 
         /** Whether the member has a local process in the given state. */
         public boolean isProcess(Class<? extends ProcessState> state) {
@@ -27,12 +27,12 @@ public final class MembersViewModel {
 
         /** Whether the local process has started but is not responding yet. */
         public boolean isStarting() {
-            return !member.standing().isUp() && isProcess(ProcessState.Starting.class);
+            return !member.observedState().isUp() && isProcess(ProcessState.Starting.class);
         }
     }
 
     private final MemberActions actions;
-    private final ReadOnlyObjectWrapper<ClusterView> cluster = new ReadOnlyObjectWrapper<>(ClusterView.NOTHING);
+    private final ReadOnlyObjectWrapper<ObservedCluster> cluster = new ReadOnlyObjectWrapper<>(ObservedCluster.NOTHING);
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
     private final ReadOnlyObjectWrapper<List<InjectedFault>> faults = new ReadOnlyObjectWrapper<>(List.of());
@@ -46,7 +46,7 @@ public final class MembersViewModel {
     }
 
     /** The result of the last poll. */
-    public ReadOnlyObjectProperty<ClusterView> clusterProperty() {
+    public ReadOnlyObjectProperty<ObservedCluster> clusterProperty() {
         return cluster.getReadOnlyProperty();
     }
 
@@ -66,9 +66,9 @@ public final class MembersViewModel {
     }
 
     /** Applies the newest of the given poll results. */
-    public void accept(List<ClusterView> views) {
+    public void accept(List<ObservedCluster> views) {
         faults.set(actions.faults());
-        ClusterView newest = views.getLast()
+        ObservedCluster newest = views.getLast()
                 .withPartitioned(faults.get().stream()
                         .filter(InjectedFault::isolates)
                         .map(InjectedFault::member)

@@ -1,7 +1,7 @@
 package io.e3fx.app.members;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class TopologyPane extends Region {
     }
 
     void show(List<MembersViewModel.Card> shown, List<InjectedFault> faults, Instant now) {
-        ClusterView cluster = new ClusterView(
+        ObservedCluster cluster = new ObservedCluster(
                 shown.stream().map(MembersViewModel.Card::member).toList(), Optional.empty());
         List<String> names = shown.stream().map(card -> card.member().name()).toList();
         links = MemberLink.of(cluster, faults);

@@ -39,20 +39,20 @@ final class DeleteDialog extends RequestDialog {
 
     /** The result of counting the contents of the directories. */
     private sealed interface Counted {
-        record Whole(int keys, int directories, boolean isUndoable) implements Counted {}
+        record Exact(int keys, int directories, boolean isUndoable) implements Counted {}
 
-        record Many(int nodes) implements Counted {}
+        record AtLeast(int nodes) implements Counted {}
 
-        record Not(String sentence) implements Counted {}
+        record Failed(String message) implements Counted {}
     }
 
-    private static final int NAMED = 6;
+    private static final int MAX_LISTED = 6;
 
     private final List<KeyNode> nodes;
     private final KeyAccess access;
     private final PageContext context;
     private final Actions actions;
-    private final Label sentence = Nodes.paragraph("", "dialog-sentence");
+    private final Label message = Nodes.paragraph("", "dialog-sentence");
     private final Latest counting;
     private OptionalLong revision = OptionalLong.empty();
     private KeyTally tally;
@@ -72,20 +72,20 @@ final class DeleteDialog extends RequestDialog {
         counting = new Latest(context.background());
         tally = Plan.deleting(nodes, revision).tally();
         markDestructive();
-        nodes.stream().limit(NAMED).map(node -> node.key().toString()).forEach(this::addPath);
-        if (nodes.size() > NAMED) {
+        nodes.stream().limit(MAX_LISTED).map(node -> node.key().toString()).forEach(this::addPath);
+        if (nodes.size() > MAX_LISTED) {
             addPath("\u2026");
         }
-        sentence.setId("delete-sentence");
-        content().getChildren().add(sentence);
+        message.setId("delete-sentence");
+        content().getChildren().add(message);
         onClosed(counting::cancel);
         if (nodes.stream().anyMatch(KeyNode::isDirectory)) {
             count();
         } else if (isOneKey()) {
-            sentence.setText(context.texts()
+            message.setText(context.texts()
                     .get("delete.key.sentence", Texts.number(nodes.getFirst().modRevision())));
         } else {
-            sentence.setText(context.texts().get("delete.keys.sentence"));
+            message.setText(context.texts().get("delete.keys.sentence"));
         }
     }
 
@@ -99,7 +99,7 @@ final class DeleteDialog extends RequestDialog {
         action().setDisable(true);
         KeyNode key = nodes.getFirst();
         Write removal = new Write.Delete(key.key(), Guard.modRevision(key.modRevision()));
-        context.background().run(() -> access.write(removal), this::answered);
+        context.background().run(() -> access.write(removal), this::showResult);
     }
 
     private static String name(List<KeyNode> nodes, String part) {
@@ -120,10 +120,10 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private void count() {
-        sentence.setText(context.texts().get("delete.counting"));
+        message.setText(context.texts().get("delete.counting"));
         action().setDisable(true);
         counting.request(actions::revision, this::countAt, failure -> {
-            sentence.setText(uncounted(failure));
+            message.setText(uncounted(failure));
             fit();
         });
     }
@@ -133,21 +133,21 @@ final class DeleteDialog extends RequestDialog {
         counting.request(
                 () -> counted(current.orElse(Long.MAX_VALUE)),
                 this::showCount,
-                failure -> showCount(new Counted.Not(
-                        Planner.isMissing(failure) ? context.sentences().apply(failure) : uncounted(failure))));
+                failure -> showCount(new Counted.Failed(
+                        Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure))));
     }
 
     private void showCount(Counted counted) {
-        if (counted instanceof Counted.Whole whole && whole.keys() > 0) {
+        if (counted instanceof Counted.Exact whole && whole.keys() > 0) {
             tally = KeyTally.of(Effect.DELETE, whole.keys());
         }
-        sentence.setText(say(counted));
-        action().setDisable(counted instanceof Counted.Not && revision.isPresent());
+        message.setText(describe(counted));
+        action().setDisable(counted instanceof Counted.Failed && revision.isPresent());
         fit();
     }
 
     private String uncounted(EtcdException problem) {
-        return context.texts().get("delete.uncounted", context.sentences().apply(problem));
+        return context.texts().get("delete.uncounted", context.failureMessages().apply(problem));
     }
 
     private Counted counted(long maxRevision) throws EtcdException, InterruptedException {
@@ -166,20 +166,20 @@ final class DeleteDialog extends RequestDialog {
                     isUndoable &= exact.isUndoable();
                 }
                 case DirectoryCount.AtLeast(int entries) -> {
-                    return new Counted.Many(keys + directories + entries);
+                    return new Counted.AtLeast(keys + directories + entries);
                 }
                 case DirectoryCount.PartlyUnreadable(KeyRange first) -> {
-                    return new Counted.Not(context.texts().get("delete.unreadable", node.key(), first));
+                    return new Counted.Failed(context.texts().get("delete.unreadable", node.key(), first));
                 }
             }
         }
-        return new Counted.Whole(keys, directories, isUndoable);
+        return new Counted.Exact(keys, directories, isUndoable);
     }
 
-    private String say(Counted counted) {
+    private String describe(Counted counted) {
         Texts texts = context.texts();
         return switch (counted) {
-            case Counted.Whole(int keys, int directories, boolean isUndoable) -> {
+            case Counted.Exact(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
                 // A directory that is too large to undo is also too large to delete key by key.
                 boolean isAllOrNothing = revision.isPresent() && !isUndoable;
@@ -190,25 +190,25 @@ final class DeleteDialog extends RequestDialog {
                                 directories),
                         texts.get(isUndoable ? "delete.undoable" : "delete.final"));
             }
-            case Counted.Many(int seen) ->
+            case Counted.AtLeast(int seen) ->
                 texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
-            case Counted.Not(String why) -> why;
+            case Counted.Failed(String reason) -> reason;
         };
     }
 
-    private void answered(WriteOutcome result) {
+    private void showResult(WriteOutcome result) {
         switch (result) {
             case WriteOutcome.Applied _ -> {
                 close();
                 actions.deleted(nodes.getFirst());
             }
             case WriteOutcome.Conflict conflict ->
-                refuse(
+                showError(
                         conflict.current().isPresent()
                                 ? context.texts().get("delete.conflict")
                                 : context.texts().get("problem.100", conflict.key()));
-            case WriteOutcome.Rejected notDone -> refuse(context.sentences().apply(notDone.failure()));
-            case WriteOutcome.Unknown _ -> refuse(context.texts().get("problem.unknown"));
+            case WriteOutcome.Rejected notDone -> showError(context.failureMessages().apply(notDone.failure()));
+            case WriteOutcome.Unknown _ -> showError(context.texts().get("problem.unknown"));
         }
     }
 }

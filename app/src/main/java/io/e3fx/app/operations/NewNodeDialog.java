@@ -6,7 +6,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.TtlText;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Trait;
 import io.e3fx.app.v2.V2Writes;
 import io.e3fx.icons.Icon;
@@ -57,7 +57,7 @@ public final class NewNodeDialog extends RequestDialog {
      * @param directory the default parent directory
      * @param connection determines the path syntax
      */
-    public record Place(Key directory, ClusterAccess connection) {
+    public record Place(Key directory, ConnectionSettings connection) {
         /** Returns the initial text of the path field. */
         String text() {
             char separator = connection.separator();
@@ -70,10 +70,10 @@ public final class NewNodeDialog extends RequestDialog {
 
     private final Window owner;
     private final Kind kind;
-    private final ClusterAccess connection;
+    private final ConnectionSettings connection;
     private final KeyAccess access;
     private final PageContext context;
-    private final Consumer<Key> made;
+    private final Consumer<Key> onCreated;
     private final TextField path = new TextField();
     private final TextArea value = new FormArea();
     private final TextField ttl = new TextField();
@@ -81,10 +81,10 @@ public final class NewNodeDialog extends RequestDialog {
     /**
      * Creates the dialog.
      *
-     * @param made receives the path of the created node
+     * @param onCreated receives the path of the created node
      */
     public NewNodeDialog(
-            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> made) {
+            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> onCreated) {
         super(
                 owner,
                 kind.icon,
@@ -96,7 +96,7 @@ public final class NewNodeDialog extends RequestDialog {
         this.connection = place.connection();
         this.access = access;
         this.context = context;
-        this.made = made;
+        this.onCreated = onCreated;
         boolean isInOrder = kind == Kind.IN_ORDER;
         path.setId("new-path");
         path.setText(isInOrder ? place.directory().toString() : place.text());
@@ -111,8 +111,8 @@ public final class NewNodeDialog extends RequestDialog {
         content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
         boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == Key.SLASH;
         if (isInOrder || mayLackSlash) {
-            Label remark = Nodes.paragraph(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
-            content().getChildren().add(remark);
+            Label note = Nodes.paragraph(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
+            content().getChildren().add(note);
         }
         if (kind != Kind.DIRECTORY) {
             content().getChildren().add(valueField());
@@ -131,19 +131,19 @@ public final class NewNodeDialog extends RequestDialog {
         Key key = connection.path(typed);
         boolean isNameMissing = typed.isEmpty() || typed.charAt(typed.length() - 1) == connection.separator();
         if (isNameMissing && kind != Kind.IN_ORDER) {
-            refuse(text("new.path.missing"));
+            showError(text("new.path.missing"));
             path.requestFocus();
             return;
         }
         Optional<Ttl> time = time();
         if (time.isEmpty()) {
-            refuse(text("new.ttl.wrong"));
+            showError(text("new.ttl.wrong"));
             ttl.requestFocus();
             return;
         }
         action().setDisable(true);
         Write write = write(key, Bytes.of(value.getText()), time.get());
-        context.background().run(() -> access.write(write), this::answered);
+        context.background().run(() -> access.write(write), this::showResult);
     }
 
     private Write write(Key key, Bytes newValue, Ttl time) {
@@ -154,15 +154,15 @@ public final class NewNodeDialog extends RequestDialog {
         };
     }
 
-    private void answered(WriteOutcome result) {
+    private void showResult(WriteOutcome result) {
         switch (result) {
             case WriteOutcome.Applied(var event) -> {
                 close();
-                made.accept(event.node().key());
+                onCreated.accept(event.node().key());
             }
-            case WriteOutcome.Conflict conflict -> refuse(context.texts().get("problem.105", conflict.key()));
-            case WriteOutcome.Rejected notDone -> refuse(context.sentences().apply(notDone.failure()));
-            case WriteOutcome.Unknown _ -> refuse(text("problem.unknown"));
+            case WriteOutcome.Conflict conflict -> showError(context.texts().get("problem.105", conflict.key()));
+            case WriteOutcome.Rejected notDone -> showError(context.failureMessages().apply(notDone.failure()));
+            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
         }
     }
 
@@ -179,9 +179,9 @@ public final class NewNodeDialog extends RequestDialog {
         VBox field = field(text("new.value"), value);
         Button fromFile = Nodes.button(Icon.SAVE, text("new.fromFile"), this::chooseFile, Styles.SMALL);
         fromFile.setId("new-from-file");
-        HBox foot = new HBox(Nodes.spacer(), fromFile);
-        foot.setAlignment(Pos.CENTER_LEFT);
-        field.getChildren().add(foot);
+        HBox footer = new HBox(Nodes.spacer(), fromFile);
+        footer.setAlignment(Pos.CENTER_LEFT);
+        field.getChildren().add(footer);
         return field;
     }
 
@@ -191,21 +191,21 @@ public final class NewNodeDialog extends RequestDialog {
         File file = chooser.showOpenDialog(owner);
         if (file != null) {
             int maxBytes = OperationCommands.limits().maxFileBytes();
-            context.background().run(() -> LocalFiles.read(file.toPath(), maxBytes), this::takeFile);
+            context.background().run(() -> LocalFiles.read(file.toPath(), maxBytes), this::useFileContent);
         }
     }
 
-    private void takeFile(LocalFiles.Content content) {
+    private void useFileContent(LocalFiles.Content content) {
         switch (content) {
             case LocalFiles.Content.Text(String text) -> {
                 value.setText(text);
-                refuse("");
+                showError("");
             }
             case LocalFiles.Content.TooLarge(int maxBytes) ->
-                refuse(context.texts().get("file.tooLarge", maxBytes / 1024));
-            case LocalFiles.Content.NotText _ -> refuse(text("file.notText"));
+                showError(context.texts().get("file.tooLarge", maxBytes / 1024));
+            case LocalFiles.Content.NotText _ -> showError(text("file.notText"));
             case LocalFiles.Content.Unreadable(String details) ->
-                refuse(context.texts().get("file.unreadable", details));
+                showError(context.texts().get("file.unreadable", details));
         }
     }
 

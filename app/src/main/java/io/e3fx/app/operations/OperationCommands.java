@@ -11,10 +11,10 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Trait;
-import io.e3fx.keyspace.plan.FileSurvey;
+import io.e3fx.keyspace.plan.FileImportPlanner;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
@@ -74,15 +74,15 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 Path.of(System.getProperty("java.io.tmpdir")),
                 failure -> page.host()
                         .warn(page.context().texts().get("files.dragFailed", String.valueOf(failure.getMessage()))));
-        texts = new ChangeTexts(context.texts(), context.sentences());
+        texts = new ChangeTexts(context.texts(), context.failureMessages());
     }
 
     public void register(CommandTable table) {
         table.on(AppCommand.RENAME, this::rename)
-                .on(AppCommand.MOVE_TO, () -> askWhere(Activity.MOVE))
-                .on(AppCommand.COPY_TO, () -> askWhere(Activity.COPY))
+                .on(AppCommand.MOVE_TO, () -> askDestination(Activity.MOVE))
+                .on(AppCommand.COPY_TO, () -> askDestination(Activity.COPY))
                 .on(AppCommand.DUPLICATE, this::duplicate)
-                .on(AppCommand.TTL, () -> askTime(chosen()))
+                .on(AppCommand.TTL, () -> askTtl(selected()))
                 .on(AppCommand.WRITE, this::write)
                 .on(AppCommand.FILES, this::chooseFiles);
     }
@@ -96,7 +96,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return;
         }
         boolean isOne = transfer.routes().size() == 1;
-        ask(new TransferDialog.Question(
+        showTransferDialog(new TransferDialog.Request(
                 activity(kind),
                 transfer.routes().stream().map(Transfer.Route::source).toList(),
                 isOne ? transfer.routes().getFirst().target() : directory,
@@ -104,8 +104,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks whether to delete the selected keys. */
-    public void deleteChosen() {
-        List<Key> paths = chosen();
+    public void deleteSelected() {
+        List<Key> paths = selected();
         if (paths.size() == 1) {
             cluster.editor()
                     .stateProperty()
@@ -133,7 +133,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        JournaledKeys keys = access.together(
+        JournaledKeys keys = access.asOneEntry(
                 new TaskLabel(Activity.WRITE, nodes.getFirst().key().toString()));
         new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
                     @Override
@@ -208,23 +208,23 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     @Override
     public void files(List<Path> files, Key directory) {
-        FileSurvey survey = new FileSurvey(files, LIMITS);
-        if (survey.names().isEmpty()) {
+        FileImportPlanner importPlanner = new FileImportPlanner(files, LIMITS);
+        if (importPlanner.names().isEmpty()) {
             host.warn(text("files.none"));
             return;
         }
-        ask(
-                new TransferDialog.Question(Activity.FILES, survey.names(), directory, true),
-                (transfer, progress) -> planner.plan(transfer, survey.read(transfer, progress)));
+        showTransferDialog(
+                new TransferDialog.Request(Activity.FILES, importPlanner.names(), directory, true),
+                (transfer, progress) -> planner.plan(transfer, importPlanner.read(transfer, progress)));
     }
 
     /** Asks for files and imports them into the selected directory. */
     private void chooseFiles() {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(text("files.title"));
-        List<File> chosen = chooser.showOpenMultipleDialog(host.window());
-        if (chosen != null) {
-            files(chosen.stream().map(File::toPath).toList(), cluster.chosenDirectory());
+        List<File> selected = chooser.showOpenMultipleDialog(host.window());
+        if (selected != null) {
+            files(selected.stream().map(File::toPath).toList(), cluster.selectedDirectory());
         }
     }
 
@@ -236,17 +236,17 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Runs a job as a task and records all its changes as one journal entry. */
     public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
-            page.safeguard().sure(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
+            page.safeguard().confirmIfProduction(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
         }
     }
 
     private void start(TaskLabel label, Function<KeyAccess, Job> work, Runnable whenAllDone) {
-        JournaledKeys keys = access.together(label);
+        JournaledKeys keys = access.asOneEntry(label);
         boolean isStarted = tasks.start(
                 label,
-                monitor -> work.apply(keys.persistent(monitor::isCancelled)).run(monitor),
+                monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
                 report -> {
-                    tell(label, report, keys.number());
+                    showResult(label, report, keys.number());
                     if (report.isAllDone()) {
                         whenAllDone.run();
                     }
@@ -260,74 +260,74 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return LIMITS;
     }
 
-    private void tell(TaskLabel label, TaskReport report, long number) {
-        String sentence = context.texts().get("tasks.told", texts.task(label), texts.report(report));
+    private void showResult(TaskLabel label, TaskReport report, long number) {
+        String message = context.texts().get("tasks.told", texts.task(label), texts.report(report));
         if (report.isAllDone()) {
-            done(sentence, number);
+            done(message, number);
         } else {
-            host.warn(sentence);
+            host.warn(message);
         }
     }
 
     /** Shows a success message, with an undo action if the given journal entry can be undone. */
-    public void done(String sentence, long number) {
+    public void done(String message, long number) {
         if (access.isUndoable(number)) {
-            host.offer(sentence, text("changes.undo"), () -> undo.take(number, Direction.UNDO));
+            host.offer(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
         } else {
-            host.toast(sentence);
+            host.toast(message);
         }
     }
 
     private void rename() {
-        chosen().stream()
+        selected().stream()
                 .findFirst()
-                .ifPresent(path -> ask(new TransferDialog.Question(Activity.MOVE, List.of(path), path, false)));
+                .ifPresent(path -> showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
     }
 
     private void duplicate() {
-        chosen().stream()
+        selected().stream()
                 .findFirst()
-                .ifPresent(path -> ask(new TransferDialog.Question(
+                .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
                         Activity.COPY,
                         List.of(path),
                         Key.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
                         false)));
     }
 
-    private void askWhere(Activity activity) {
-        List<Key> sources = chosen();
+    private void askDestination(Activity activity) {
+        List<Key> sources = selected();
         if (!sources.isEmpty()) {
             Key place = sources.size() == 1
                     ? sources.getFirst()
                     : sources.getFirst().parent();
-            ask(new TransferDialog.Question(activity, sources, place, false));
+            showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
         }
     }
 
     /** Asks for a new TTL for the given paths. */
-    public void askTime(List<Key> paths) {
+    public void askTtl(List<Key> paths) {
         if (!paths.isEmpty() && page.safeguard().mayWrite()) {
             var _ = context.background()
                     .request(
                             () -> TtlRequests.firstExpiring(access, paths),
-                            expiring -> askTime(paths, expiring.isPossible()),
-                            failure -> host.warn(context.sentences().apply(failure)));
+                            expiring -> askTtl(paths, expiring.isPossible()),
+                            failure -> host.warn(context.failureMessages().apply(failure)));
         }
     }
 
-    private void askTime(List<Key> paths, boolean canExtend) {
+    private void askTtl(List<Key> paths, boolean canExtend) {
         new TtlDialog(
                         host.window(),
                         paths,
                         canExtend,
                         cluster.session().has(Trait.SILENT_REFRESH),
                         context,
-                        (change, notice) -> changeTime(paths, change, notice))
+                        (change, notice) -> changeTtl(paths, change, notice))
                 .show();
     }
 
     /** Sets, extends or removes the TTL of the given paths. */
-    public void changeTime(List<Key> paths, TtlRun.Change change, TtlRun.Notice notice) {
+    public void changeTtl(List<Key> paths, TtlRun.Change change, TtlRun.Notice notice) {
         if (paths.isEmpty() || !page.safeguard().mayWrite()) {
             return;
         }
@@ -353,7 +353,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Asks where to copy keys from another cluster, or from this cluster's other API. */
-    public void takeOver(ShownCluster other, List<Key> keys) {
+    public void copyFrom(ShownCluster other, List<Key> keys) {
         List<Key> sources = withoutRoot(keys);
         if (sources.isEmpty()) {
             host.warn(text("takeOver.none"));
@@ -362,8 +362,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         Key first = sources.getFirst();
         KeyAccess source = other.access();
 
-        ask(
-                new TransferDialog.Question(
+        showTransferDialog(
+                new TransferDialog.Request(
                         Activity.COPY,
                         copyKind(other.session(), cluster.session()),
                         sources,
@@ -384,10 +384,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Returns the selected keys, or the root's children if nothing below the root is selected. */
-    public List<Key> chosenOrAll() {
-        List<Key> chosen = chosen();
-        if (!chosen.isEmpty()) {
-            return chosen;
+    public List<Key> selectedOrAll() {
+        List<Key> selected = selected();
+        if (!selected.isEmpty()) {
+            return selected;
         }
         List<Key> all = new ArrayList<>();
         cluster.keys()
@@ -398,43 +398,43 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return all;
     }
 
-    private void ask(TransferDialog.Question question) {
+    private void showTransferDialog(TransferDialog.Request request) {
 
-        ask(question, (transfer, progress) -> planner.plan(access, transfer, progress));
+        showTransferDialog(request, (transfer, progress) -> planner.plan(access, transfer, progress));
     }
 
-    private void ask(TransferDialog.Question question, TransferDialog.Survey survey) {
+    private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {
         if (!page.safeguard().mayWrite()) {
             return;
         }
         new TransferDialog(
                         host.window(),
-                        question,
+                        request,
                         connection(),
                         cluster::isDirectory,
-                        survey,
+                        importPlanner,
                         context,
-                        plan -> start(question, plan))
+                        plan -> start(request, plan))
                 .show();
     }
 
-    private void start(TransferDialog.Question question, Plan plan) {
+    private void start(TransferDialog.Request request, Plan plan) {
         Key target = plan.items().getFirst().target();
         TaskLabel label = new TaskLabel(
-                question.activity(),
-                question.sources().getFirst()
-                        + (question.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
-                        + question.elsewhere().map(title -> title + " ").orElse("")
-                        + (question.isOne() ? target : target.parent()));
+                request.activity(),
+                request.sources().getFirst()
+                        + (request.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
+                        + request.targetCluster().map(title -> title + " ").orElse("")
+                        + (request.isOne() ? target : target.parent()));
         run(label, plan, () -> cluster.keys().reveal(target));
     }
 
-    private ClusterAccess connection() {
+    private ConnectionSettings connection() {
         return cluster.session().access();
     }
 
     /** Returns the outermost selected keys and directories, excluding the root. */
-    public List<Key> chosen() {
+    public List<Key> selected() {
         return withoutRoot(cluster.keys().selectedKeys());
     }
 

@@ -25,7 +25,7 @@ import java.util.Set;
 public final class OutgoingFiles {
 
     /** Small enough to be written during a drag. */
-    static final Subtree.Bounds MOST = new Subtree.Bounds(200, 4L * 1024 * 1024);
+    static final Subtree.Bounds BOUNDS = new Subtree.Bounds(200, 4L * 1024 * 1024);
 
     private final Path folder;
     private final List<Path> roots = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class OutgoingFiles {
             }
             nodes += subtree.get().nodes().size();
             bytes += subtree.get().valueBytes();
-            if (nodes > MOST.maxNodes() || bytes > MOST.maxValueBytes()) {
+            if (nodes > BOUNDS.maxNodes() || bytes > BOUNDS.maxValueBytes()) {
                 return Optional.empty();
             }
             outgoing.add(subtree.get());
@@ -64,7 +64,7 @@ public final class OutgoingFiles {
 
     private static Optional<Subtree> read(KeyAccess keys, Key path) throws InterruptedException {
         try {
-            return Optional.of(Subtree.read(keys, path, MOST, _ -> {}).withDirectories(path))
+            return Optional.of(Subtree.read(keys, path, BOUNDS, _ -> {}).withDirectories(path))
                     .filter(subtree -> subtree.nodes().stream()
                             .flatMap(node -> node.value().stream())
                             .noneMatch(LostBytes::areIn));

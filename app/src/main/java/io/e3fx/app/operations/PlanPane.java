@@ -1,13 +1,13 @@
 package io.e3fx.app.operations;
 
-import static io.e3fx.app.fx.RequestDialog.sentence;
+import static io.e3fx.app.fx.RequestDialog.message;
 
 import io.e3fx.app.changes.ChangeTexts;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Transfer;
@@ -32,7 +32,7 @@ final class PlanPane extends VBox {
         this.texts = texts;
         getStyleClass().add("plan");
         getChildren()
-                .add(sentence(texts.get("plan.summary", plan.keyCount(), plan.directoryCount(), plan.valueBytes())));
+                .add(message(texts.get("plan.summary", plan.keyCount(), plan.directoryCount(), plan.valueBytes())));
         ListView<PlanItem> items = new ListView<>(FXCollections.observableList(plan.items()));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
@@ -40,9 +40,9 @@ final class PlanPane extends VBox {
         items.setPrefHeight(Math.clamp(plan.items().size() * ROW_HEIGHT + 6, 62, 190));
         items.setCellFactory(_ -> new ItemCell());
         getChildren().add(items);
-        int taken = plan.count(Place.TAKEN);
+        int taken = plan.count(TargetState.TAKEN);
         if (taken > 0) {
-            getChildren().add(sentence(texts.get("plan.taken", taken)));
+            getChildren().add(message(texts.get("plan.taken", taken)));
             for (OnExisting choice : OnExisting.values()) {
                 RadioButton button = new RadioButton(texts.get("plan." + choice));
                 button.setId("plan-" + choice);
@@ -54,25 +54,25 @@ final class PlanPane extends VBox {
         }
         String warnings = PlanWarnings.of(plan, texts);
         if (!warnings.isEmpty()) {
-            getChildren().add(sentence(warnings));
+            getChildren().add(message(warnings));
         }
         long blocked = plan.puts().stream()
-                .filter(item -> item.place() == Place.BLOCKED)
+                .filter(item -> item.place() == TargetState.BLOCKED)
                 .count();
         if (blocked > 0) {
-            getChildren().add(sentence(texts.get("plan.blocked", blocked)));
+            getChildren().add(message(texts.get("plan.blocked", blocked)));
         }
         if (!plan.unreadable().files().isEmpty()) {
             int named = Math.min(plan.unreadable().files().size(), 3);
             getChildren()
-                    .add(sentence(texts.get(
+                    .add(message(texts.get(
                             "plan.leftOut",
                             plan.unreadable().files().size(),
                             String.join(", ", plan.unreadable().files().subList(0, named)))));
         }
         if (plan.directoryCount() > 0 && !isFiles) {
             String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
-            getChildren().add(sentence(texts.get(omitted + (plan.kind() == Transfer.Kind.MOVE ? "move" : "copy"))));
+            getChildren().add(message(texts.get(omitted + (plan.kind() == Transfer.Kind.MOVE ? "move" : "copy"))));
         }
     }
 
@@ -102,12 +102,12 @@ final class PlanPane extends VBox {
                 setGraphic(null);
                 return;
             }
-            String remark = switch (item.place()) {
+            String note = switch (item.place()) {
                 case FREE -> "";
                 case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
-                case BLOCKED -> "   " + ChangeTexts.blocked(item.obstacle().orElseThrow(), texts);
+                case BLOCKED -> "   " + ChangeTexts.blocked(item.blocker().orElseThrow(), texts);
             };
-            setText(item.target() + remark);
+            setText(item.target() + note);
             setGraphic(new IconView(
                     switch (item.place()) {
                         case FREE, SAME, MERGED -> item.source().isDirectory() ? Icon.DIRECTORY : Icon.KEY;

@@ -21,7 +21,7 @@ public final class PlanWarnings {
     public static String failure(EtcdException failure, PageContext context) {
         return failure instanceof TooLargeException tooLarge
                 ? context.texts().get("transfer.tooLarge", tooLarge.count())
-                : context.sentences().apply(failure);
+                : context.failureMessages().apply(failure);
     }
 
     /** The ranges that were not read; empty if there are none. */

@@ -14,7 +14,7 @@ public final class SampleKeys {
     private record Sample(String key, String value, Ttl ttl) {}
 
     private static final List<Sample> SAMPLES = List.of(
-            lasting("/config/checkout/database", """
+            permanent("/config/checkout/database", """
                             {
                               "host": "db-1.internal",
                               "port": 5432,
@@ -31,14 +31,14 @@ public final class SampleKeys {
                               "tls": true
                             }
                             """),
-            lasting("/config/checkout/limits", """
+            permanent("/config/checkout/limits", """
                             requestsPerSecond: 250
                             burst: 500
                             # carts that nobody touched
                             cartLifetime: 72h
                             """),
-            lasting("/config/checkout/currency", "EUR"),
-            lasting("/config/search/index", """
+            permanent("/config/checkout/currency", "EUR"),
+            permanent("/config/search/index", """
                             {
                               "shards": 6,
                               "replicas": 1,
@@ -46,19 +46,19 @@ public final class SampleKeys {
                               "languages": ["de", "en", "fr"]
                             }
                             """),
-            lasting("/config/search/log.level", "info"),
-            lasting("/config/mail/smtp", """
+            permanent("/config/search/log.level", "info"),
+            permanent("/config/mail/smtp", """
                             host=smtp.internal
                             port=587
                             starttls=true
                             from=shop@example.org
                             """),
-            lasting("/flags/new-checkout", "true"),
-            lasting("/flags/dark-launch-search", "25%"),
-            lasting("/flags/maintenance", "false"),
-            lasting("/services/checkout/10.0.3.17:8080", "{\"version\": \"4.12.1\", \"zone\": \"a\"}"),
-            lasting("/services/checkout/10.0.3.18:8080", "{\"version\": \"4.12.1\", \"zone\": \"b\"}"),
-            lasting("/services/search/10.0.4.21:9200", "{\"version\": \"2.8.0\", \"zone\": \"a\"}"),
+            permanent("/flags/new-checkout", "true"),
+            permanent("/flags/dark-launch-search", "25%"),
+            permanent("/flags/maintenance", "false"),
+            permanent("/services/checkout/10.0.3.17:8080", "{\"version\": \"4.12.1\", \"zone\": \"a\"}"),
+            permanent("/services/checkout/10.0.3.18:8080", "{\"version\": \"4.12.1\", \"zone\": \"b\"}"),
+            permanent("/services/search/10.0.4.21:9200", "{\"version\": \"2.8.0\", \"zone\": \"a\"}"),
             new Sample("/leases/leader/scheduler", "scheduler-2", Ttl.of(Duration.ofMinutes(20))),
             new Sample("/leases/jobs/nightly-report", "worker-7", Ttl.of(Duration.ofMinutes(45))),
             new Sample("/leases/sessions/4f9a", "{\"user\": \"anna\"}", Ttl.of(Duration.ofMinutes(5))));
@@ -67,17 +67,17 @@ public final class SampleKeys {
 
     /** Creates the sample keys that do not exist yet, and returns how many were created. Blocks. */
     public static int write(KeyAccess keys) {
-        int made = 0;
+        int created = 0;
         for (Sample sample : SAMPLES) {
-            made += keys.create(Key.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
+            created += keys.create(Key.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
                             instanceof WriteOutcome.Applied
                     ? 1
                     : 0;
         }
-        return made;
+        return created;
     }
 
-    private static Sample lasting(String key, String value) {
+    private static Sample permanent(String key, String value) {
         return new Sample(key, value, Ttl.NONE);
     }
 }

@@ -5,7 +5,7 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
@@ -40,20 +40,20 @@ final class TransferDialog extends RequestDialog {
      * @param activity a move, a copy or a file import
      * @param place the initial destination: the new path for one source, or the directory for several
      * @param isComplete whether the destination is already known, so that the plan is shown immediately
-     * @param elsewhere the name of the destination cluster, if it differs from the source
+     * @param targetCluster the name of the destination cluster, if it differs from the source
      */
-    record Question(
+    record Request(
             Activity activity,
             Transfer.Kind kind,
             List<Key> sources,
             Key place,
             boolean isComplete,
-            Optional<String> elsewhere) {
-        Question {
+            Optional<String> targetCluster) {
+        Request {
             sources = List.copyOf(sources);
         }
 
-        Question(Activity activity, List<Key> sources, Key place, boolean isComplete) {
+        Request(Activity activity, List<Key> sources, Key place, boolean isComplete) {
             this(
                     activity,
                     activity == Activity.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY,
@@ -68,7 +68,7 @@ final class TransferDialog extends RequestDialog {
             return sources.size() == 1 && activity != Activity.FILES;
         }
 
-        Transfer transfer(String typed, ClusterAccess there) {
+        Transfer transfer(String typed, ConnectionSettings there) {
             Key place = there.path(typed);
             return isOne()
                     ? Transfer.to(kind, sources.getFirst(), place)
@@ -77,19 +77,19 @@ final class TransferDialog extends RequestDialog {
     }
 
     /** Plans a transfer. Blocks. */
-    interface Survey {
+    interface PlanSource {
         Plan plan(Transfer transfer, IntConsumer progress) throws EtcdException, InterruptedException;
     }
 
-    private final Question question;
-    private final ClusterAccess there;
+    private final Request request;
+    private final ConnectionSettings there;
     private final Predicate<Key> isDirectory;
-    private final Survey survey;
+    private final PlanSource computePlan;
     private final Consumer<Plan> start;
     private final PageContext context;
     private final TextField place = new TextField();
     private final VBox shown = new VBox();
-    private final CheckBox allTheSame = new CheckBox();
+    private final CheckBox proceedAnyway = new CheckBox();
     private final Latest planning;
     private Optional<PlanPane> planned = Optional.empty();
 
@@ -101,46 +101,46 @@ final class TransferDialog extends RequestDialog {
      */
     TransferDialog(
             Window owner,
-            Question question,
-            ClusterAccess there,
+            Request request,
+            ConnectionSettings there,
             Predicate<Key> isDirectory,
-            Survey survey,
+            PlanSource computePlan,
             PageContext context,
             Consumer<Plan> start) {
         super(
                 owner,
                 Icon.COPY,
-                title(question, context.texts()),
+                title(request, context.texts()),
                 context.texts().get("transfer.look"),
                 context.texts().get("cancel"));
-        this.question = question;
+        this.request = request;
         this.there = there;
         this.isDirectory = isDirectory;
-        this.survey = survey;
+        this.computePlan = computePlan;
         this.context = context;
         this.start = start;
         planning = new Latest(context.background());
         place.setId("transfer-place");
-        place.setText(question.place().toString());
+        place.setText(request.place().toString());
         place.setPrefColumnCount(36);
-        place.textProperty().addListener((_, _, _) -> forget());
+        place.textProperty().addListener((_, _, _) -> clearPlan());
         shown.getStyleClass().add("plan");
         content()
                 .getChildren()
                 .addAll(
                         sources(),
-                        field(context.texts().get(question.isOne() ? "transfer.path" : "transfer.directory"), place),
+                        field(context.texts().get(request.isOne() ? "transfer.path" : "transfer.directory"), place),
                         shown);
         onClosed(planning::cancel);
     }
 
-    private static String title(Question question, Texts texts) {
-        int count = question.sources().size();
-        if (question.elsewhere().isPresent()) {
+    private static String title(Request request, Texts texts) {
+        int count = request.sources().size();
+        if (request.targetCluster().isPresent()) {
             return texts.get(
-                    "transfer.takeOver.title", count, question.elsewhere().get());
+                    "transfer.takeOver.title", count, request.targetCluster().get());
         }
-        return switch (question.activity()) {
+        return switch (request.activity()) {
             case MOVE -> texts.get("transfer.move.title", count);
             case FILES -> texts.get("transfer.files.title", count);
             case COPY, COMPARE, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO ->
@@ -154,8 +154,8 @@ final class TransferDialog extends RequestDialog {
         context.background()
                 .mailbox()
                 .post(() -> place.selectRange(nameBegins, place.getText().length()));
-        if (question.isComplete()) {
-            look();
+        if (request.isComplete()) {
+            preview();
         }
         return place;
     }
@@ -163,9 +163,9 @@ final class TransferDialog extends RequestDialog {
     @Override
     protected void send() {
         if (planned.isEmpty()) {
-            look();
-        } else if (!planned.get().plan().damaged().isEmpty() && !allTheSame.isSelected()) {
-            refuse(text("transfer.lost.tick"));
+            preview();
+        } else if (!planned.get().plan().corrupt().isEmpty() && !proceedAnyway.isSelected()) {
+            showError(text("transfer.lost.tick"));
         } else {
             close();
             planned.map(PlanPane::plan).filter(plan -> !plan.items().isEmpty()).ifPresent(start);
@@ -174,50 +174,50 @@ final class TransferDialog extends RequestDialog {
 
     private Node sources() {
         VBox lines = new VBox();
-        question.sources().stream()
+        request.sources().stream()
                 .limit(4)
                 .forEach(source -> lines.getChildren().add(Nodes.label(source.toString(), "dialog-path")));
-        int more = question.sources().size() - 4;
+        int more = request.sources().size() - 4;
         if (more > 0) {
             lines.getChildren().add(Nodes.label(context.texts().get("transfer.more", more), "remark"));
         }
         return lines;
     }
 
-    private void forget() {
+    private void clearPlan() {
         planned = Optional.empty();
         shown.getChildren().clear();
         action().setText(text("transfer.look"));
         setDestructive(false);
-        refuse("");
+        showError("");
     }
 
-    private void look() {
+    private void preview() {
         if (place.getText().isBlank()) {
-            refuse(text("transfer.place.missing"));
+            showError(text("transfer.place.missing"));
             return;
         }
-        Transfer transfer = question.transfer(place.getText(), there);
+        Transfer transfer = request.transfer(place.getText(), there);
         Optional<Transfer.Fault> fault = transfer.fault(isDirectory);
         if (fault.isPresent()) {
-            refuse(text("transfer.fault." + fault.get()));
+            showError(text("transfer.fault." + fault.get()));
             return;
         }
-        refuse("");
+        showError("");
         action().setDisable(true);
         place.setDisable(true);
         Label reading = Nodes.label(text("transfer.reading"), "remark");
         shown.getChildren().setAll(reading);
         planning.request(
-                () -> survey.plan(
+                () -> computePlan.plan(
                         transfer,
                         count -> context.background()
                                 .mailbox()
                                 .post(() -> reading.setText(context.texts().get("transfer.read", count)))),
-                this::surveyed,
+                this::onPlanned,
                 failure -> {
                     endReading();
-                    refuse(PlanWarnings.failure(failure, context));
+                    showError(PlanWarnings.failure(failure, context));
                 });
     }
 
@@ -227,7 +227,7 @@ final class TransferDialog extends RequestDialog {
         shown.getChildren().clear();
     }
 
-    private void surveyed(Plan plan) {
+    private void onPlanned(Plan plan) {
         endReading();
         if (plan.isPlain()) {
             close();
@@ -238,17 +238,17 @@ final class TransferDialog extends RequestDialog {
     }
 
     private void show(Plan plan) {
-        PlanPane pane = new PlanPane(plan, question.activity() == Activity.FILES, context.texts());
+        PlanPane pane = new PlanPane(plan, request.activity() == Activity.FILES, context.texts());
         planned = Optional.of(pane);
         shown.getChildren().setAll(pane);
-        if (!plan.damaged().isEmpty()) {
-            allTheSame.setText(
-                    context.texts().get("transfer.lost", plan.damaged().size()));
-            allTheSame.setWrapText(true);
-            allTheSame.setMinHeight(CheckBox.USE_PREF_SIZE);
-            allTheSame.setSelected(false);
-            allTheSame.setId("transfer-lost");
-            shown.getChildren().add(allTheSame);
+        if (!plan.corrupt().isEmpty()) {
+            proceedAnyway.setText(
+                    context.texts().get("transfer.lost", plan.corrupt().size()));
+            proceedAnyway.setWrapText(true);
+            proceedAnyway.setMinHeight(CheckBox.USE_PREF_SIZE);
+            proceedAnyway.setSelected(false);
+            proceedAnyway.setId("transfer-lost");
+            shown.getChildren().add(proceedAnyway);
         }
         pane.onChoice(() -> {
             KeyTally tally = pane.plan().tally();

@@ -88,11 +88,11 @@ final class TtlDialog extends RequestDialog {
     @Override
     protected void send() {
         Optional<Change> change = remove.isSelected()
-                ? Optional.of(new Change.Forever())
+                ? Optional.of(new Change.Remove())
                 : TtlText.parse(time.getText())
-                        .map(typed -> extend.isSelected() ? new Change.Longer(typed) : new Change.To(typed));
+                        .map(typed -> extend.isSelected() ? new Change.Extend(typed) : new Change.To(typed));
         if (change.isEmpty()) {
-            refuse(text("ttl.wrong"));
+            showError(text("ttl.wrong"));
             time.requestFocus();
             return;
         }

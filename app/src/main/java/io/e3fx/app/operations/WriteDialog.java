@@ -39,7 +39,7 @@ import javafx.scene.layout.VBox;
 /** Lets the user compose a conditional write. Shows the request as a curl command, sends it, and shows the response. */
 final class WriteDialog extends RequestDialog {
 
-    private static final int MOST_SHOWN = 400;
+    private static final int MAX_SHOWN = 400;
 
     private final Page page;
     private final KeyAccess access;
@@ -55,7 +55,7 @@ final class WriteDialog extends RequestDialog {
     private final CheckBox refresh = new CheckBox();
     private final CheckBox recursive = new CheckBox();
     private final Label line = Nodes.paragraph("", "command-text");
-    private final Label answer = Nodes.paragraph("", "write-answer");
+    private final Label response = Nodes.paragraph("", "write-answer");
 
     /**
      * Prefills the form from the displayed key.
@@ -94,8 +94,8 @@ final class WriteDialog extends RequestDialog {
             prevIndex.setText(Long.toString(node.modRevision()));
         });
         line.setId("write-line");
-        answer.setId("write-answer");
-        Nodes.show(answer, false);
+        response.setId("write-answer");
+        Nodes.show(response, false);
         VBox command = new VBox(line);
         command.getStyleClass().addAll("command", "write-line");
         Nodes.show(dir, page.cluster().session().has(Trait.DIRECTORIES));
@@ -112,7 +112,7 @@ final class WriteDialog extends RequestDialog {
                         row(field(text("write.prevIndex"), prevIndex), field(text("write.prevValue"), prevValue)),
                         flags,
                         command,
-                        answer);
+                        response);
         listen();
         showLine();
     }
@@ -125,14 +125,14 @@ final class WriteDialog extends RequestDialog {
     @Override
     protected void send() {
         switch (form().read()) {
-            case WriteForm.Reading.Wrong(var fault) -> refuse(text("write.fault." + fault));
-            case WriteForm.Reading.Ready(Write.DeletePrefix tree)
+            case WriteForm.Parsed.Invalid(var fault) -> showError(text("write.fault." + fault));
+            case WriteForm.Parsed.Ready(Write.DeletePrefix tree)
             when access.revisions().isPresent() -> preview(tree.key());
-            case WriteForm.Reading.Ready(Write.DeletePrefix tree) ->
-                page.safeguard().sure(page.text("activity.DELETE", tree.key()), () -> send(tree));
-            case WriteForm.Reading.Ready(Write write)
+            case WriteForm.Parsed.Ready(Write.DeletePrefix tree) ->
+                page.safeguard().confirmIfProduction(page.text("activity.DELETE", tree.key()), () -> send(tree));
+            case WriteForm.Parsed.Ready(Write write)
             when replacesTtl(write) -> page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
-            case WriteForm.Reading.Ready(Write write) -> send(write);
+            case WriteForm.Parsed.Ready(Write write) -> send(write);
         }
     }
 
@@ -146,8 +146,8 @@ final class WriteDialog extends RequestDialog {
                                     close();
                                     previewDelete.accept(node);
                                 },
-                                () -> refuse(page.text("problem.100", deleted))),
-                        failure -> refuse(page.context().sentences().apply(failure)));
+                                () -> showError(page.text("problem.100", deleted))),
+                        failure -> showError(page.context().failureMessages().apply(failure)));
     }
 
     private static boolean replacesTtl(Write write) {
@@ -163,7 +163,7 @@ final class WriteDialog extends RequestDialog {
                             WriteOutcome outcome = access.write(write);
                             return Map.entry(outcome, ConflictText.of(access, write.guard(), outcome));
                         },
-                        response -> answered(response.getKey(), response.getValue()));
+                        response -> showResult(response.getKey(), response.getValue()));
     }
 
     private void listen() {
@@ -213,8 +213,8 @@ final class WriteDialog extends RequestDialog {
         dir.setDisable(method.getValue() == Method.POST);
         line.setText(
                 switch (form().read()) {
-                    case WriteForm.Reading.Wrong(var fault) -> text("write.fault." + fault);
-                    case WriteForm.Reading.Ready(Write write) ->
+                    case WriteForm.Parsed.Invalid(var fault) -> text("write.fault." + fault);
+                    case WriteForm.Parsed.Ready(Write write) ->
                         page.cluster()
                                 .apiRequests()
                                 .of(write)
@@ -224,23 +224,23 @@ final class WriteDialog extends RequestDialog {
                 });
     }
 
-    private void answered(WriteOutcome result, Optional<ConflictText> conflictText) {
+    private void showResult(WriteOutcome result, Optional<ConflictText> conflictText) {
         action().setDisable(false);
-        refuse("");
-        Nodes.show(answer, result instanceof WriteOutcome.Applied);
+        showError("");
+        Nodes.show(response, result instanceof WriteOutcome.Applied);
         switch (result) {
-            case WriteOutcome.Applied(Event event) -> answer.setText(said(event));
+            case WriteOutcome.Applied(Event event) -> response.setText(describe(event));
             case WriteOutcome.Conflict _ ->
-                refuse(conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
+                showError(conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
             case WriteOutcome.Rejected(var problem) ->
-                refuse(page.context().sentences().apply(problem));
-            case WriteOutcome.Unknown _ -> refuse(text("problem.unknown"));
+                showError(page.context().failureMessages().apply(problem));
+            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
         }
         fit();
     }
 
     /** Describes the response, and updates the index field for the next conditional write. */
-    private String said(Event event) {
+    private String describe(Event event) {
         if (!event.action().isRemoval() && !event.node().isDirectory()) {
             prevIndex.setText(
                     prevIndex.getText().isBlank()
@@ -260,7 +260,7 @@ final class WriteDialog extends RequestDialog {
     }
 
     private static String shortened(String command) {
-        return command.length() > MOST_SHOWN ? command.substring(0, MOST_SHOWN) + "\u2026" : command;
+        return command.length() > MAX_SHOWN ? command.substring(0, MAX_SHOWN) + "\u2026" : command;
     }
 
     private static HBox row(VBox first, VBox second) {

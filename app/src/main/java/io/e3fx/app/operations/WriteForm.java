@@ -62,10 +62,10 @@ public record WriteForm(
     }
 
     /** The result of validating the form. Immutable. */
-    public sealed interface Reading {
-        record Ready(Write write) implements Reading {}
+    public sealed interface Parsed {
+        record Ready(Write write) implements Parsed {}
 
-        record Wrong(Fault fault) implements Reading {}
+        record Invalid(Fault fault) implements Parsed {}
     }
 
     public WriteForm {
@@ -73,44 +73,44 @@ public record WriteForm(
     }
 
     /** Validates the form and converts it to a write. */
-    public Reading read() {
+    public Parsed read() {
         if (key.isRoot() && method != Method.POST) {
-            return new Reading.Wrong(Fault.ROOT);
+            return new Parsed.Invalid(Fault.ROOT);
         }
         Optional<Ttl> time = time();
         if (time.isEmpty() && method != Method.DELETE) {
-            return new Reading.Wrong(Fault.TTL);
+            return new Parsed.Invalid(Fault.TTL);
         }
         if (!prevIndex.isBlank() && !prevIndex.strip().matches("[1-9]\\d{0,17}")) {
-            return new Reading.Wrong(Fault.PREV_INDEX);
+            return new Parsed.Invalid(Fault.PREV_INDEX);
         }
         return switch (method) {
             case PUT -> put(time.orElse(Ttl.NONE));
-            case POST -> new Reading.Ready(new Write.Append(key, Bytes.of(value), time.orElse(Ttl.NONE)));
-            case DELETE -> new Reading.Ready(delete());
+            case POST -> new Parsed.Ready(new Write.Append(key, Bytes.of(value), time.orElse(Ttl.NONE)));
+            case DELETE -> new Parsed.Ready(delete());
         };
     }
 
-    private Reading put(Ttl time) {
+    private Parsed put(Ttl time) {
         Optional<Guard> condition = condition();
         boolean isDirectory = flags.contains(Flag.DIR);
         if (condition.isPresent() && prevExist == PrevExist.FALSE) {
-            return new Reading.Wrong(Fault.CONDITIONS_IGNORED);
+            return new Parsed.Invalid(Fault.CONDITIONS_IGNORED);
         }
         if (condition.isPresent() && isDirectory) {
-            return new Reading.Wrong(Fault.DIRECTORY_COMPARED);
+            return new Parsed.Invalid(Fault.DIRECTORY_COMPARED);
         }
         if (flags.contains(Flag.REFRESH)) {
             return time instanceof Ttl.Seconds seconds
-                    ? new Reading.Ready(new Write.SetTtl(key, seconds, condition.orElse(Guard.PRESENT)))
-                    : new Reading.Wrong(Fault.REFRESH_WITHOUT_TTL);
+                    ? new Parsed.Ready(new Write.SetTtl(key, seconds, condition.orElse(Guard.PRESENT)))
+                    : new Parsed.Invalid(Fault.REFRESH_WITHOUT_TTL);
         }
         Guard.Existence existence = switch (prevExist) {
             case FALSE -> Guard.Existence.MUST_NOT_EXIST;
             case TRUE -> Guard.Existence.MUST_EXIST;
             case ANY -> Guard.Existence.ANY;
         };
-        return new Reading.Ready(
+        return new Parsed.Ready(
                 isDirectory
                         ? V2Writes.putDirectory(key, time, existence)
                         : new Write.Put(key, Bytes.of(value), time, condition.orElse(existence)));

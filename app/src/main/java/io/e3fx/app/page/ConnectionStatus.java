@@ -47,7 +47,7 @@ public record ConnectionStatus(
 
     /** The revision rollback that ended the connection, if any. */
     public Optional<Rollback> rollback() {
-        return problem.map(why -> why instanceof RolledBackException rolledBack ? rolledBack.rollback() : null);
+        return problem.map(reason -> reason instanceof RolledBackException rolledBack ? rolledBack.rollback() : null);
     }
 
     /** Whether members respond, but without a quorum. */
@@ -56,7 +56,7 @@ public record ConnectionStatus(
     }
 
     /** Whether a different cluster now responds at the same endpoints. */
-    public boolean isOfOtherCluster() {
+    public boolean isDifferentCluster() {
         return problem.filter(failure -> failure.is(Reason.OTHER_CLUSTER)).isPresent();
     }
 

@@ -1,7 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.editor.EditState;
-import io.e3fx.app.formats.ByteSpelling;
+import io.e3fx.app.formats.ByteEncoding;
 import io.e3fx.app.terminal.ApiRequests;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.launcher.client.Bytes;
@@ -81,7 +81,7 @@ public record CopyCommands(Page page) {
     /** Copies a value to the clipboard. Binary data is copied as base64, because it would be corrupted as text. */
     public void copyValue(Bytes value) {
         if (!value.isText()) {
-            copy(ByteSpelling.BASE64.spell(value), "copied.value.base64");
+            copy(ByteEncoding.BASE64.encode(value), "copied.value.base64");
         } else {
             copy(value.text(), "copied.value");
         }

@@ -9,7 +9,7 @@ public final class CoverageTexts {
     private CoverageTexts() {}
 
     /** What may be missing from the result; empty if the whole history was read. */
-    public static String sentence(Coverage coverage, Texts texts) {
+    public static String message(Coverage coverage, Texts texts) {
         String first = Texts.number(coverage.firstRevision());
         return texts.join(
                 coverage.hasOlder() ? texts.get("past.searched", first, Texts.number(coverage.lastRevision())) : "",

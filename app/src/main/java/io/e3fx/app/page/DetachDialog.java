@@ -18,7 +18,7 @@ final class DetachDialog extends RequestDialog {
         super(owner, Icon.WARNING, texts.get("detach.title"), texts.get("detach.action"), texts.get("cancel"));
         this.change = change;
         markDestructive();
-        content().getChildren().add(sentence(warning(leased, texts)));
+        content().getChildren().add(message(warning(leased, texts)));
     }
 
     private static String warning(TtlRequests.Expiring leased, Texts texts) {

@@ -24,14 +24,14 @@ import javafx.scene.layout.StackPane;
 public final class Drawer extends BorderPane {
 
     /** Enough to see the tree's filter and some lines above an open pane. */
-    private static final double LEAST_ABOVE = 260;
+    private static final double MIN_HEIGHT_ABOVE = 260;
 
-    private static final double LEAST_HEIGHT = 120;
+    private static final double MIN_HEIGHT = 120;
 
     /** The main area's largest share of the height when both minimum heights do not fit. */
-    private static final double MOST_SHARE_ABOVE = 0.6;
+    private static final double MAX_SHARE_ABOVE = 0.6;
 
-    private static final double MOST_SHARE = 0.3;
+    private static final double MAX_SHARE = 0.3;
 
     private final SplitPane split = new SplitPane();
     private final StackPane shown = new StackPane();
@@ -61,8 +61,8 @@ public final class Drawer extends BorderPane {
         split.getItems().add(above);
         split.setMinHeight(0);
         heightProperty().subscribe(height -> {
-            above.setMinHeight(Math.min(LEAST_ABOVE, height.doubleValue() * MOST_SHARE_ABOVE));
-            shown.setMinHeight(Math.min(LEAST_HEIGHT, height.doubleValue() * MOST_SHARE));
+            above.setMinHeight(Math.min(MIN_HEIGHT_ABOVE, height.doubleValue() * MAX_SHARE_ABOVE));
+            shown.setMinHeight(Math.min(MIN_HEIGHT, height.doubleValue() * MAX_SHARE));
         });
         split.heightProperty().subscribe((_, height) -> keepHeight(height.doubleValue()));
         split.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> grabbedDivider = position());

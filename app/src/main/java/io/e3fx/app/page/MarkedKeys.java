@@ -16,7 +16,7 @@ import javafx.beans.value.ObservableValue;
 public final class MarkedKeys {
 
     /** A longer list would be hard to scan. */
-    public static final int MOST = 100;
+    public static final int MAX_MARKS = 100;
 
     private final ReadOnlyObjectWrapper<List<Key>> paths = new ReadOnlyObjectWrapper<>(List.of());
     private Consumer<? super List<Key>> remember = _ -> {};
@@ -39,12 +39,12 @@ public final class MarkedKeys {
     /**
      * Marks a key or directory, or removes its mark.
      *
-     * @return false when there are {@link #MOST} marks already
+     * @return false when there are {@link #MAX_MARKS} marks already
      */
     public boolean toggle(Key path) {
         List<Key> next = new ArrayList<>(paths.get());
         if (!next.remove(path)) {
-            if (next.size() >= MOST) {
+            if (next.size() >= MAX_MARKS) {
                 return false;
             }
             next.add(path);

@@ -3,8 +3,8 @@ package io.e3fx.app.page;
 /**
  * A notification about a cluster.
  *
- * @param sentence the message
+ * @param message the message
  * @param open shows the details, after the cluster's page has been brought to the front
  * @param seen runs when the user has opened or closed the notice
  */
-public record Notice(String sentence, Runnable open, Runnable seen) {}
+public record Notice(String message, Runnable open, Runnable seen) {}

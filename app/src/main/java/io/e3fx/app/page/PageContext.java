@@ -3,7 +3,7 @@ package io.e3fx.app.page;
 import io.e3fx.app.editor.Drafts;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.app.value.ValueContext;
 import io.e3fx.launcher.client.Environment;
@@ -13,7 +13,7 @@ import io.e3fx.launcher.client.Scheduler;
  * The services that every page needs. Immutable.
  *
  * @param background runs blocking work
- * @param sentences describes problems
+ * @param failureMessages describes problems
  * @param environment the time, threads and network
  * @param drafts the unsaved edits
  * @param choices the display options for values
@@ -21,7 +21,7 @@ import io.e3fx.launcher.client.Scheduler;
 public record PageContext(
         Background background,
         Texts texts,
-        ProblemTexts sentences,
+        FailureMessages failureMessages,
         Environment environment,
         Drafts drafts,
         ValueChoices choices) {
@@ -29,7 +29,7 @@ public record PageContext(
     /** Returns a copy that uses a {@linkplain Texts#variant variant} of the texts. */
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
-        return new PageContext(background, variant, new ProblemTexts(variant::get), environment, drafts, choices);
+        return new PageContext(background, variant, new FailureMessages(variant::get), environment, drafts, choices);
     }
 
     public Scheduler clock() {

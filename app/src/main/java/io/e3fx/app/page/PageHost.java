@@ -1,6 +1,6 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import java.util.List;
 import java.util.Optional;
 import javafx.stage.Window;
@@ -9,16 +9,16 @@ import javafx.stage.Window;
 public interface PageHost {
 
     /** Shows a message for a few seconds. */
-    void toast(String sentence);
+    void toast(String message);
 
     /** Shows a message with a button, for longer than a plain toast. */
-    void offer(String sentence, String action, Runnable run);
+    void offer(String message, String action, Runnable run);
 
     /** Shows a warning toast. */
-    void warn(String sentence);
+    void warn(String message);
 
     /** Shows a warning with a button. */
-    void warn(String sentence, String action, Runnable run);
+    void warn(String message, String action, Runnable run);
 
     /** Shows the cluster's notice in the window until the user dismisses it. An empty value removes the notice. */
     void notice(ShownCluster cluster, Optional<Notice> notice);
@@ -27,10 +27,10 @@ public interface PageHost {
     void copy(String text, String what);
 
     /** Opens the page's cluster as another user, in a separate tab. */
-    void open(ClusterAccess access);
+    void open(ConnectionSettings access);
 
     /** Reopens the page's cluster in the same tab as the user who has just signed in, then runs the command. */
-    void showAgain(ClusterAccess access, AppCommand then);
+    void reopen(ConnectionSettings access, AppCommand then);
 
     /** All clusters that are open, in the order of their tabs. */
     List<ShownCluster> clusters();

@@ -29,11 +29,11 @@ final class ProductionDialog extends RequestDialog {
         markDestructive();
         word.setId("production-word");
         word.setOnAction(_ -> send());
-        Label sentence = Nodes.paragraph(texts.get("production.sentence", address), "dialog-sentence");
+        Label message = Nodes.paragraph(texts.get("production.sentence", address), "dialog-sentence");
         Label path = Nodes.paragraph(what, "dialog-path");
         content()
                 .getChildren()
-                .addAll(path, sentence, field(texts.get("production.word", texts.get("production.typed")), word));
+                .addAll(path, message, field(texts.get("production.word", texts.get("production.typed")), word));
     }
 
     @Override
@@ -48,7 +48,7 @@ final class ProductionDialog extends RequestDialog {
             close();
             change.run();
         } else {
-            refuse(texts.get("production.wrong", wanted));
+            showError(texts.get("production.wrong", wanted));
         }
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.app.page;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Banner;
 import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.SureDialog;
+import io.e3fx.app.fx.ConfirmDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.ConnectionWriteRule;
 import io.e3fx.app.session.KubernetesGuard;
@@ -56,7 +56,7 @@ public final class Safeguard {
         allow = Nodes.button(Icon.EDIT, text("readOnly.allow"), this::allow, Styles.SMALL);
         allow.setId("allow-writing");
         readOnly.setId("read-only");
-        lift = Nodes.button(Icon.EDIT, text("readOnly.lift"), this::askToLift, Styles.SMALL);
+        lift = Nodes.button(Icon.EDIT, text("readOnly.lift"), this::confirmLift, Styles.SMALL);
         lift.setId("lift-guard");
         reinstate = Nodes.button(
                 Icon.CHECK, text("readOnly.reinstate"), cluster.kubernetesGuard()::reinstate, Styles.SMALL);
@@ -64,10 +64,10 @@ public final class Safeguard {
         kubernetes.setId("kubernetes-guard");
         areKeysReadOnly.bind(isReadOnly.or(cluster.guardStateProperty().isEqualTo(KubernetesGuard.State.GUARDING)));
         marks.getChildren().add(production);
-        if (cluster.session().access().isUnchecked()) {
+        if (cluster.session().access().isUnverified()) {
             Banner unchecked = new Banner();
             unchecked.setId("unchecked");
-            unchecked.say(Banner.Tone.WARNING, text("unchecked.title"), text("unchecked.sentence"));
+            unchecked.display(Banner.Tone.WARNING, text("unchecked.title"), text("unchecked.sentence"));
             marks.getChildren().add(unchecked);
         }
         Nodes.show(production, false);
@@ -145,7 +145,7 @@ public final class Safeguard {
      *
      * @param what a description of the change
      */
-    public void sure(String what, Runnable change) {
+    public void confirmIfProduction(String what, Runnable change) {
         if (isProduction.get()) {
             new ProductionDialog(host.window(), address, what, context.texts(), change).show();
         } else {
@@ -173,7 +173,7 @@ public final class Safeguard {
     }
 
     private void warn(EtcdException failure) {
-        host.warn(context.sentences().apply(failure));
+        host.warn(context.failureMessages().apply(failure));
     }
 
     private void allow() {
@@ -182,14 +182,14 @@ public final class Safeguard {
         host.toast(text("readOnly.allowed"));
     }
 
-    private void askToLift() {
-        var question = new SureDialog.Question(
+    private void confirmLift() {
+        var prompt = new ConfirmDialog.Prompt(
                 Icon.WARNING,
                 text("readOnly.lift.title"),
                 text("readOnly.lift.sentence", address),
                 text("readOnly.allow"),
-                SureDialog.Tone.DANGER);
-        new SureDialog(host.window(), question, context.texts(), done -> {
+                ConfirmDialog.Tone.DANGER);
+        new ConfirmDialog(host.window(), prompt, context.texts(), done -> {
                     cluster.kubernetesGuard().lift();
                     done.accept(Optional.empty());
                 })
@@ -201,15 +201,15 @@ public final class Safeguard {
         isReadOnly.set(!writeRule.allowsWrites());
         marks.getChildren().removeAll(readOnly, kubernetes);
         KubernetesGuard.State guard = cluster.guardStateProperty().get();
-        if (writeRule.look() == ConnectionWriteRule.State.READ_ONLY) {
+        if (writeRule.currentState() == ConnectionWriteRule.State.READ_ONLY) {
             marks.getChildren().add(readOnly);
-            readOnly.say(Banner.Tone.INFO, text("readOnly.title"), text("readOnly.READ_ONLY"), allow);
+            readOnly.display(Banner.Tone.INFO, text("readOnly.title"), text("readOnly.READ_ONLY"), allow);
         } else if (guard == KubernetesGuard.State.GUARDING) {
             marks.getChildren().add(kubernetes);
-            kubernetes.say(Banner.Tone.WARNING, text("readOnly.title"), text("readOnly.KUBERNETES"), lift);
+            kubernetes.display(Banner.Tone.WARNING, text("readOnly.title"), text("readOnly.KUBERNETES"), lift);
         } else if (guard == KubernetesGuard.State.LIFTED) {
             marks.getChildren().add(kubernetes);
-            kubernetes.say(
+            kubernetes.display(
                     Banner.Tone.DANGER, text("readOnly.lifted.title"), text("readOnly.lifted.sentence"), reinstate);
         }
     }

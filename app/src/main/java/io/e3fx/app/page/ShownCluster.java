@@ -36,7 +36,7 @@ public interface ShownCluster {
     ReadOnlyObjectProperty<ConnectionStatus> statusProperty();
 
     /** Adds a listener that receives watch updates in batches, at most once per pulse, while the cluster is open. */
-    void onFeeds(Consumer<? super List<WatchUpdate>> listener);
+    void onWatchUpdates(Consumer<? super List<WatchUpdate>> listener);
 
     /** Whether this change of a key was made through this page. */
     boolean isOwn(Key key, long modRevision);
@@ -65,7 +65,7 @@ public interface ShownCluster {
     }
 
     /** The selected directory, or the parent of the selected key. */
-    default Key chosenDirectory() {
+    default Key selectedDirectory() {
         Key path = keys().selectedProperty().get().orElse(keys().top());
         return isDirectory(path) ? path : path.parent();
     }

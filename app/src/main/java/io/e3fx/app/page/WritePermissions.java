@@ -74,7 +74,7 @@ public final class WritePermissions {
         Map<AppCommand, Key> now = new HashMap<>();
         Optional<Key> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
         shown.ifPresent(path -> CHANGING.forEach(command -> now.put(command, path)));
-        Key directory = cluster.chosenDirectory();
+        Key directory = cluster.selectedDirectory();
         if (!writable.containsAnyIn(directory)) {
             CREATING.forEach(command -> now.put(command, directory));
         }

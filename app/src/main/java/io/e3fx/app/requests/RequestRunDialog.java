@@ -34,18 +34,18 @@ import javafx.util.Subscription;
 public final class RequestRunDialog {
 
     /** A response can be 1 MiB; a text area handles this many characters without stalling. */
-    private static final int MOST_SHOWN = 64 * 1024;
+    private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
     private final Dialog<ButtonType> dialog;
     private final RawRequests sender;
     private final Background background;
     private final Texts texts;
-    private final Function<? super EtcdException, String> sentences;
+    private final Function<? super EtcdException, String> failureMessages;
     private final TextArea line = new FormArea();
     private final Label request = Nodes.paragraph("", "command-text");
     private final Label notes = Nodes.paragraph("", "remark");
     private final Label status = Nodes.label("", "field-name");
-    private final TextArea answer = new FormArea();
+    private final TextArea responseBody = new FormArea();
     private final Button send;
     private final Node close;
     private Optional<RawRequest> ready = Optional.empty();
@@ -54,19 +54,19 @@ public final class RequestRunDialog {
     /**
      * Creates the dialog.
      *
-     * @param askBefore runs its second argument once the request may be sent
+     * @param confirm runs its second argument once the request may be sent
      */
     public RequestRunDialog(
             Window owner,
             RawRequests sender,
-            BiConsumer<RawRequest, Runnable> askBefore,
+            BiConsumer<RawRequest, Runnable> confirm,
             Background background,
             Texts texts,
-            Function<? super EtcdException, String> sentences) {
+            Function<? super EtcdException, String> failureMessages) {
         this.sender = sender;
         this.background = background;
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         ButtonType sendType = new ButtonType(texts.get("run.send"), ButtonBar.ButtonData.OK_DONE);
         ButtonType closeType = new ButtonType(texts.get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE);
         dialog = Dialogs.create(owner);
@@ -79,7 +79,7 @@ public final class RequestRunDialog {
         send.getStyleClass().add(Styles.ACCENT);
         send.addEventFilter(ActionEvent.ACTION, press -> {
             press.consume();
-            ready.ifPresent(next -> askBefore.accept(next, () -> send(next)));
+            ready.ifPresent(next -> confirm.accept(next, () -> send(next)));
         });
         dialog.setOnHidden(_ -> running.unsubscribe());
     }
@@ -117,12 +117,12 @@ public final class RequestRunDialog {
         notes.setId("run-notes");
         status.setId("run-status");
         status.setWrapText(true);
-        answer.setId("run-answer");
-        answer.setEditable(false);
-        answer.setWrapText(true);
-        answer.setPrefRowCount(10);
-        answer.setAccessibleText(texts.get("run.answer"));
-        answer.getStyleClass().add("code");
+        responseBody.setId("run-answer");
+        responseBody.setEditable(false);
+        responseBody.setWrapText(true);
+        responseBody.setPrefRowCount(10);
+        responseBody.setAccessibleText(texts.get("run.answer"));
+        responseBody.getStyleClass().add("code");
         VBox all = new VBox(
                 Dialogs.head(Icon.TERMINAL, texts.get(title)),
                 new VBox(first),
@@ -130,11 +130,11 @@ public final class RequestRunDialog {
                 request,
                 notes,
                 status,
-                answer);
+                responseBody);
         all.getStyleClass().addAll("dialog-content", "connect-content");
         dialog.getDialogPane().setContent(Dialogs.scrolling(all));
         send.setDisable(true);
-        Nodes.show(answer, false);
+        Nodes.show(responseBody, false);
         Nodes.show(status, false);
         dialog.show();
     }
@@ -144,7 +144,7 @@ public final class RequestRunDialog {
         send.setDisable(true);
         request.setText("");
         switch (CurlLine.parse(text)) {
-            case CurlLine.Result.Wrong(var reason, var what) -> notes.setText(texts.get("run.wrong." + reason, what));
+            case CurlLine.Result.Invalid(var reason, var what) -> notes.setText(texts.get("run.wrong." + reason, what));
             case CurlLine.Result.Parsed parsed -> {
                 prepare(parsed.request());
                 String use = texts.get(parsed.request().isRead() ? "run.reads" : "run.writes", parsed.host());
@@ -178,15 +178,15 @@ public final class RequestRunDialog {
                 response.duration().toMillis(),
                 response.reply().endpoint()));
         String body = response.reply().body();
-        answer.setText(body.length() > MOST_SHOWN ? body.substring(0, MOST_SHOWN) + "\n" + texts.get("run.cut") : body);
-        Nodes.show(answer, true);
+        responseBody.setText(body.length() > MAX_SHOWN_CHARS ? body.substring(0, MAX_SHOWN_CHARS) + "\n" + texts.get("run.cut") : body);
+        Nodes.show(responseBody, true);
         Dialogs.fit(dialog);
     }
 
     private void showFailure(EtcdException failure) {
         send.setDisable(false);
-        status.setText(sentences.apply(failure));
-        Nodes.show(answer, false);
+        status.setText(failureMessages.apply(failure));
+        Nodes.show(responseBody, false);
         Dialogs.fit(dialog);
     }
 }

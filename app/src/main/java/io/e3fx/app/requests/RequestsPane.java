@@ -128,7 +128,7 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
         table.getColumns().add(column("member", 150, model::member));
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         EmptyState empty = new EmptyState();
-        empty.say(Icon.TERMINAL, texts.get("requests.none.title"), texts.get("requests.none.sentence"));
+        empty.display(Icon.TERMINAL, texts.get("requests.none.title"), texts.get("requests.none.sentence"));
         table.setPlaceholder(empty);
         table.setContextMenu(menu());
         table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
@@ -154,10 +154,10 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
         MenuItem etcdctl = item("requests.copy.etcdctl", this::copyEtcdctl);
         MenuItem httpie = item("requests.copy.httpie", () -> copy(RequestText::httpie, "copied.httpie"));
         MenuItem replay =
-                item("requests.replay", () -> chosen().ifPresent(request -> actions.replay(request.request())));
+                item("requests.replay", () -> selected().ifPresent(request -> actions.replay(request.request())));
         ContextMenu menu = new ContextMenu(curl, etcdctl, httpie, new SeparatorMenuItem(), replay);
         menu.setOnShowing(_ -> {
-            Optional<LoggedRequest> request = chosen();
+            Optional<LoggedRequest> request = selected();
             boolean isWhole = request.filter(LoggedRequest::isRepeatable).isPresent();
             curl.setDisable(request.isEmpty());
             httpie.setDisable(request.isEmpty());
@@ -177,22 +177,22 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
     }
 
     private void copy(BiFunction<RequestText, RawRequest, String> format, String what) {
-        chosen().ifPresent(request ->
+        selected().ifPresent(request ->
                 actions.copy(format.apply(actions.text(request), request.request()), texts.get(what)));
     }
 
     private void copyEtcdctl() {
-        chosen().flatMap(request -> actions.text(request).etcdctl(request.request()))
+        selected().flatMap(request -> actions.text(request).etcdctl(request.request()))
                 .ifPresent(line -> actions.copy(line, texts.get("copied.etcdctl")));
     }
 
-    private Optional<LoggedRequest> chosen() {
+    private Optional<LoggedRequest> selected() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
     /** Keeps the same request selected while new ones are added above it. */
     private void show(List<LoggedRequest> requests) {
-        Optional<LoggedRequest> before = chosen();
+        Optional<LoggedRequest> before = selected();
         table.getItems().setAll(requests);
         before.ifPresent(request -> table.getSelectionModel().select(request));
     }

@@ -72,11 +72,11 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
     }
 
     /** The effect of a raw request is unknown, so anything but a read is treated as a bulk change. */
-    private void askBefore(RawRequest request, Runnable send) {
+    private void confirm(RawRequest request, Runnable send) {
         if (request.isRead()) {
             send.run();
         } else {
-            page.safeguard().sure(request.method() + " " + request.path(), send);
+            page.safeguard().confirmIfProduction(request.method() + " " + request.path(), send);
         }
     }
 
@@ -85,9 +85,9 @@ public final class RequestsTool implements RequestsPane.Actions, Tool {
         return new RequestRunDialog(
                 page.host().window(),
                 request -> keys.run(request, () -> sender.run(request), RawRequests.Response::reply),
-                this::askBefore,
+                this::confirm,
                 context.background(),
                 context.texts(),
-                context.sentences());
+                context.failureMessages());
     }
 }

@@ -88,12 +88,12 @@ public final class RequestsViewModel {
             return;
         }
         String wanted = filter.get().strip().toLowerCase(Locale.ROOT);
-        List<LoggedRequest> kept = showsPolls.get() ? ring.all() : ring.actions();
+        List<LoggedRequest> matching = showsPolls.get() ? ring.all() : ring.actions();
         if (!wanted.isEmpty()) {
-            kept = new ArrayList<>(kept);
-            kept.removeIf(request -> !text(request).contains(wanted));
+            matching = new ArrayList<>(matching);
+            matching.removeIf(request -> !text(request).contains(wanted));
         }
-        shown.set(List.copyOf(kept));
+        shown.set(List.copyOf(matching));
     }
 
     private String text(LoggedRequest request) {

@@ -26,12 +26,12 @@ import javafx.scene.input.KeyEvent;
 public final class GoToDialog extends RequestDialog {
 
     /** The debounce delay before completions are looked up. */
-    private static final Duration QUIET = Duration.ofMillis(60);
+    private static final Duration DEBOUNCE = Duration.ofMillis(60);
 
     private final TextField path = new TextField();
     private final ListView<String> names = new ListView<>();
     private final PathNames cluster;
-    private final Latest looking;
+    private final Latest lookup;
     private final Consumer<String> open;
     private final List<String> marked;
     private final String top;
@@ -55,7 +55,7 @@ public final class GoToDialog extends RequestDialog {
         KeyTree known = page.cluster().keys().treeProperty().get();
         cluster = new PathNames(known, keys, page.cluster().session().access());
         Background background = page.context().background();
-        looking = new Latest(background);
+        lookup = new Latest(background);
         path.setId("go-to-path");
         path.setAccessibleText(page.text("goTo.path"));
         path.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
@@ -73,9 +73,9 @@ public final class GoToDialog extends RequestDialog {
         });
         content().getStyleClass().add("past");
         content().getChildren().addAll(path, names);
-        path.textProperty().subscribe(this::look);
+        path.textProperty().subscribe(this::suggest);
         path.setText(top);
-        onClosed(looking::cancel);
+        onClosed(lookup::cancel);
     }
 
     @Override
@@ -86,15 +86,15 @@ public final class GoToDialog extends RequestDialog {
     /** Opens the selected completion, or else the typed path. */
     @Override
     protected void send() {
-        String chosen = names.getSelectionModel().getSelectedItem();
+        String selected = names.getSelectionModel().getSelectedItem();
         close();
-        open.accept(chosen == null ? path.getText() : chosen);
+        open.accept(selected == null ? path.getText() : selected);
     }
 
-    private void look(String typed) {
-        looking.run(
-                QUIET,
-                () -> cluster.beginning(typed),
+    private void suggest(String typed) {
+        lookup.run(
+                DEBOUNCE,
+                () -> cluster.startingWith(typed),
                 found -> show(
                         typed.isEmpty() || typed.equals(top)
                                 ? Stream.concat(marked.stream(), found.stream())
@@ -141,9 +141,9 @@ public final class GoToDialog extends RequestDialog {
         if (names.getSelectionModel().isEmpty()) {
             names.getSelectionModel().selectFirst();
         }
-        String chosen = names.getSelectionModel().getSelectedItem();
-        if (chosen != null) {
-            path.setText(chosen);
+        String selected = names.getSelectionModel().getSelectedItem();
+        if (selected != null) {
+            path.setText(selected);
             path.end();
             path.requestFocus();
         }

@@ -3,7 +3,7 @@ package io.e3fx.app.search;
 import io.e3fx.app.keys.Children;
 import io.e3fx.app.keys.KeyTree;
 import io.e3fx.app.keys.TreeEntry;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 public final class PathNames {
 
     /** The maximum number of completions. The user can narrow them down by typing more. */
-    static final int MOST = 50;
+    static final int MAX_NAMES = 50;
 
     /** The most entries that {@link #matching} reads from a directory that is not loaded. */
     static final int MAX_LISTED = 2_000;
@@ -33,24 +33,24 @@ public final class PathNames {
 
     private final KeyTree known;
     private final KeyAccess keys;
-    private final ClusterAccess connection;
+    private final ConnectionSettings connection;
 
     /**
      * Creates a completer.
      *
      * @param known the loaded directories, which need no request
      */
-    public PathNames(KeyTree known, KeyAccess keys, ClusterAccess connection) {
+    public PathNames(KeyTree known, KeyAccess keys, ConnectionSettings connection) {
         this.known = known;
         this.keys = keys;
         this.connection = connection;
     }
 
     /**
-     * Returns at most {@link #MOST} full paths that start with the text. Directories end with the separator. Blocks.
+     * Returns at most {@link #MAX_NAMES} full paths that start with the text. Directories end with the separator. Blocks.
      */
-    List<String> beginning(String typed) {
-        return beginning(typed, Integer.MAX_VALUE);
+    List<String> startingWith(String typed) {
+        return startingWith(typed, Integer.MAX_VALUE);
     }
 
     /** Whether the text has a separator, and so is a path rather than a word. */
@@ -59,13 +59,13 @@ public final class PathNames {
     }
 
     /**
-     * The completions of a path, then the bookmarks and loaded keys that contain the text; at most {@link #MOST}. Blocks.
+     * The completions of a path, then the bookmarks and loaded keys that contain the text; at most {@link #MAX_NAMES}. Blocks.
      * Only a path is looked up in the cluster.
      */
     public List<String> matching(String typed, Key top, List<Key> bookmarks) {
         String wanted = typed.strip().toLowerCase(Locale.ROOT);
         Predicate<Key> matches = key -> key.toString().toLowerCase(Locale.ROOT).contains(wanted);
-        Set<String> names = new LinkedHashSet<>(isPath(typed) ? beginning(typed, MAX_LISTED) : List.of());
+        Set<String> names = new LinkedHashSet<>(isPath(typed) ? startingWith(typed, MAX_LISTED) : List.of());
         bookmarks.stream()
                 .filter(matches)
                 .forEach(key -> names.add(name(
@@ -75,7 +75,7 @@ public final class PathNames {
         while (!directories.isEmpty()) {
             Optional<Children> children = known.directory(directories.remove()).map(KeyTree.Directory::children);
             int size = children.map(Children::size).orElse(0);
-            for (int i = 0; i < size && names.size() < MOST && scanned < MAX_SCANNED; i++, scanned++) {
+            for (int i = 0; i < size && names.size() < MAX_NAMES && scanned < MAX_SCANNED; i++, scanned++) {
                 TreeEntry entry = children.orElseThrow().get(i);
                 if (entry.isDirectory()) {
                     directories.add(entry.key());
@@ -85,14 +85,14 @@ public final class PathNames {
                 }
             }
         }
-        return names.stream().limit(MOST).toList();
+        return names.stream().limit(MAX_NAMES).toList();
     }
 
     private String name(Key key, boolean isDirectory) {
         return isDirectory ? key.toString() + connection.separator() : key.toString();
     }
 
-    private List<String> beginning(String typed, int maxListed) {
+    private List<String> startingWith(String typed, int maxListed) {
         String start = typed.strip();
         String separator = String.valueOf(connection.separator());
         List<String> names = names(start, maxListed);
@@ -107,14 +107,14 @@ public final class PathNames {
         try {
             Optional<Children> children = known.directory(directory).map(KeyTree.Directory::children);
             if (children.isPresent()) {
-                for (int place = 0; place < children.get().size(); place++) {
-                    TreeEntry entry = children.get().get(place);
+                for (int index = 0; index < children.get().size(); index++) {
+                    TreeEntry entry = children.get().get(index);
                     found.add(entry.key(), entry.isDirectory());
                 }
             } else {
                 var _ = keys.list(directory, found);
             }
-        } catch (EnoughException _) {
+        } catch (StopReadingException _) {
             // The limit was reached.
         } catch (EtcdException _) {
             // Completion is optional, so it offers the names that have arrived.
@@ -124,10 +124,10 @@ public final class PathNames {
         return found.names.stream().sorted().toList();
     }
 
-    private static final class EnoughException extends RuntimeException {
+    private static final class StopReadingException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        EnoughException() {
+        StopReadingException() {
             super("enough names", null, false, false);
         }
     }
@@ -150,8 +150,8 @@ public final class PathNames {
             String lower = key.bytes().text().toLowerCase(Locale.ROOT);
             if (name.startsWith(start) || lower.startsWith(start) || lower.startsWith(separator + start)) {
                 names.add(isDirectory ? name + separator : name);
-                if (names.size() == MOST) {
-                    throw new EnoughException();
+                if (names.size() == MAX_NAMES) {
+                    throw new StopReadingException();
                 }
             }
         }
@@ -165,7 +165,7 @@ public final class PathNames {
         public void child(KeyNode child) {
             add(child.key(), child.isDirectory());
             if (--remaining == 0) {
-                throw new EnoughException();
+                throw new StopReadingException();
             }
         }
 

@@ -32,11 +32,11 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     /**
      * Criteria other than the pattern. Immutable.
      *
-     * @param mostLeft the maximum remaining TTL; absent to include keys without a TTL
-     * @param leastBytes the minimum value size; 0 also matches directories
+     * @param maxTtl the maximum remaining TTL; absent to include keys without a TTL
+     * @param minBytes the minimum value size; 0 also matches directories
      * @param changedAfter matches only keys modified after this revision; 0 matches all
      */
-    record Filter(Optional<Duration> mostLeft, long leastBytes, long changedAfter) {
+    record Filter(Optional<Duration> maxTtl, long minBytes, long changedAfter) {
         /** Matches everything. */
         static final Filter NONE = new Filter(Optional.empty(), 0, 0);
     }
@@ -62,12 +62,12 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
 
     /** Whether values have to be read. Since etcd 3.7, a listing without them also lacks the leases. */
     boolean wantsValues() {
-        return wantsTime() || filter.leastBytes() > 0 || (words.isPresent() && place != Place.NAMES);
+        return wantsTime() || filter.minBytes() > 0 || (words.isPresent() && place != Place.NAMES);
     }
 
     /** Whether TTLs have to be read. */
     boolean wantsTime() {
-        return filter.mostLeft().isPresent();
+        return filter.maxTtl().isPresent();
     }
 
     /**
@@ -76,27 +76,27 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
      * @throws TooSlowException if matching times out
      */
     Optional<Hit> hit(KeyNode node) {
-        boolean isInTime = filter.mostLeft().isEmpty()
+        boolean matchesTtl = filter.maxTtl().isEmpty()
                 || node.ttl()
-                        .filter(left -> left.compareTo(filter.mostLeft().get()) <= 0)
+                        .filter(left -> left.compareTo(filter.maxTtl().get()) <= 0)
                         .isPresent();
-        return isInTime ? hitAtAnyTime(node) : Optional.empty();
+        return matchesTtl ? hitIgnoringTtl(node) : Optional.empty();
     }
 
     /** Returns a hit if the node matches, ignoring the TTL criterion. */
-    Optional<Hit> hitAtAnyTime(KeyNode node) {
+    Optional<Hit> hitIgnoringTtl(KeyNode node) {
         if (node.modRevision() <= filter.changedAfter() && filter.changedAfter() > 0) {
             return Optional.empty();
         }
-        boolean isLarge = filter.leastBytes() == 0
+        boolean isLarge = filter.minBytes() == 0
                 || node.value()
-                        .filter(value -> value.size() >= filter.leastBytes())
+                        .filter(value -> value.size() >= filter.minBytes())
                         .isPresent();
         if (!isLarge) {
             return Optional.empty();
         }
         if (words.isEmpty() || (place != Place.VALUES && isInName(node))) {
-            return Optional.of(Hit.of(node, glance(node)));
+            return Optional.of(Hit.of(node, preview(node)));
         }
         if (place == Place.NAMES || node.value().isEmpty()) {
             return Optional.empty();
@@ -132,9 +132,9 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return matcher.find() ? OptionalInt.of(matcher.start()) : OptionalInt.empty();
     }
 
-    private static String glance(KeyNode node) {
+    private static String preview(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
-        return ByteKind.of(value) == ByteKind.GZIP ? TreeEntry.glance(readable(node)) : TreeEntry.glance(value);
+        return ByteKind.of(value) == ByteKind.GZIP ? TreeEntry.valuePreview(readable(node)) : TreeEntry.valuePreview(value);
     }
 
     /** Returns the text to search: the value, decoded as it is for display. */
@@ -152,6 +152,6 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     private static String excerpt(String value, int start) {
         int line = value.lastIndexOf('\n', start - 1) + 1;
         int from = start - line > CHARACTERS_BEFORE ? start - CHARACTERS_BEFORE : line;
-        return (from > 0 ? "\u2026 " : "") + TreeEntry.glance(value.substring(from));
+        return (from > 0 ? "\u2026 " : "") + TreeEntry.valuePreview(value.substring(from));
     }
 }

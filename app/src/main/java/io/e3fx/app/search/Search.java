@@ -18,18 +18,18 @@ import java.util.function.Consumer;
 final class Search implements Scan.Sink {
 
     /** The search stops at this many hits, which is more than a user would go through. */
-    static final int MOST_HITS = 10_000;
+    static final int MAX_HITS = 10_000;
 
     /** The number of scanned keys between progress reports. */
     private static final int STEP = 1_000;
 
     /** An update from a running search. Immutable. */
-    sealed interface News {
+    sealed interface Update {
         /** A key or directory was found. */
-        record Found(Hit hit) implements News {}
+        record Found(Hit hit) implements Update {}
 
         /** The number of keys and directories scanned so far. */
-        record Looked(long count) implements News {}
+        record Scanned(long count) implements Update {}
     }
 
     /** The outcome of a search. Immutable. */
@@ -37,11 +37,11 @@ final class Search implements Scan.Sink {
         /**
          * The whole subtree was scanned.
          *
-         * @param refusedCount the number of v2 directories or v3 ranges that the user may not read
+         * @param deniedCount the number of v2 directories or v3 ranges that the user may not read
          */
-        record Done(int refusedCount) implements End {}
+        record Done(int deniedCount) implements End {}
 
-        /** The search stopped at {@link #MOST_HITS} hits. */
+        /** The search stopped at {@link #MAX_HITS} hits. */
         record Full() implements End {}
 
         /** Matching timed out on this key. */
@@ -49,15 +49,15 @@ final class Search implements Scan.Sink {
     }
 
     private final Query query;
-    private final Consumer<? super News> listener;
+    private final Consumer<? super Update> listener;
     private final Set<Key> found = new HashSet<>();
 
-    private long lookedCount;
+    private long scannedCount;
 
     /** The directory of the previous key; absent if the store reports its directories itself. */
     private Optional<Key> openDirectory = Optional.empty();
 
-    Search(Query query, Consumer<? super News> listener) {
+    Search(Query query, Consumer<? super Update> listener) {
         this.query = query;
         this.listener = listener;
     }
@@ -77,7 +77,7 @@ final class Search implements Scan.Sink {
             }
             return new End.TooSlow(slow.key());
         } finally {
-            listener.accept(new News.Looked(lookedCount));
+            listener.accept(new Update.Scanned(scannedCount));
         }
     }
 
@@ -97,13 +97,13 @@ final class Search implements Scan.Sink {
     }
 
     private void match(KeyNode node) {
-        lookedCount++;
-        if (lookedCount % STEP == 0) {
-            listener.accept(new News.Looked(lookedCount));
+        scannedCount++;
+        if (scannedCount % STEP == 0) {
+            listener.accept(new Update.Scanned(scannedCount));
         }
         query.hit(node).filter(hit -> found.add(hit.key())).ifPresent(hit -> {
-            listener.accept(new News.Found(hit));
-            if (found.size() == MOST_HITS) {
+            listener.accept(new Update.Found(hit));
+            if (found.size() == MAX_HITS) {
                 throw new FullException();
             }
         });
@@ -111,7 +111,7 @@ final class Search implements Scan.Sink {
 
     @Override
     public boolean wantsTtl(KeyNode entry) {
-        return query.wantsTime() && query.hitAtAnyTime(entry).isPresent();
+        return query.wantsTime() && query.hitIgnoringTtl(entry).isPresent();
     }
 
     /** Aborts the scan at the hit limit. */

@@ -66,7 +66,7 @@ final class SearchForm extends VBox {
         lifetime = choice("lifetime", SearchInput.Lifetime.values());
         size = choice("size", SearchInput.Size.values());
         change = choice("change", SearchInput.Change.values());
-        directory = Nodes.button(Icon.CLOSE, "", () -> ask(top), Styles.SMALL);
+        directory = Nodes.button(Icon.CLOSE, "", () -> prompt(top), Styles.SMALL);
         directory.setId("search-directory");
         directory.setTooltip(new Tooltip(texts.get("search.everywhere")));
         start = Nodes.button(Icon.SEARCH, texts.get("find.query"), this::search, Styles.SMALL, Styles.ACCENT);
@@ -86,7 +86,7 @@ final class SearchForm extends VBox {
     }
 
     /** Restricts the search to this directory and focuses the query field. */
-    void ask(Key next) {
+    void prompt(Key next) {
         below = next;
         directory.setText(texts.get("search.below", next.toString()));
         Nodes.show(directory, !next.equals(top));
@@ -95,7 +95,7 @@ final class SearchForm extends VBox {
     }
 
     /** Searches for keys that expire within the selected time, or within an hour if none is selected. */
-    void searchEnding() {
+    void searchExpiring() {
         words.clear();
         if (lifetime.getValue() == SearchInput.Lifetime.ANY) {
             lifetime.setValue(SearchInput.Lifetime.HOUR);

@@ -33,10 +33,10 @@ record SearchInput(
         HOUR(Optional.of(Duration.ofHours(1))),
         DAY(Optional.of(Duration.ofDays(1)));
 
-        private final Optional<Duration> mostLeft;
+        private final Optional<Duration> maxTtl;
 
-        Lifetime(Optional<Duration> mostLeft) {
-            this.mostLeft = mostLeft;
+        Lifetime(Optional<Duration> maxTtl) {
+            this.maxTtl = maxTtl;
         }
     }
 
@@ -48,10 +48,10 @@ record SearchInput(
         KIB_100(100 << 10),
         MIB_1(1 << 20);
 
-        private final long leastBytes;
+        private final long minBytes;
 
-        Size(long leastBytes) {
-            this.leastBytes = leastBytes;
+        Size(long minBytes) {
+            this.minBytes = minBytes;
         }
     }
 
@@ -75,8 +75,8 @@ record SearchInput(
                 place,
                 separator,
                 new Query.Filter(
-                        choices.lifetime().mostLeft,
-                        choices.size().leastBytes,
+                        choices.lifetime().maxTtl,
+                        choices.size().minBytes,
                         choices.change() == Change.ANY ? 0 : openedIndex));
     }
 }

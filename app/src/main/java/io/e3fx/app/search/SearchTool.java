@@ -28,13 +28,13 @@ public final class SearchTool implements SearchView.Actions, Tool {
     public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND);
 
     /** Lists the keys that expire soon. */
-    public static final AppCommand ENDING = new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND);
+    public static final AppCommand EXPIRING = new AppCommand("ending", Icon.CLOCK, AppCommand.Place.FIND);
 
     /** Toggles the bookmark of the selected key or directory. */
     public static final AppCommand BOOKMARK =
             new AppCommand("bookmark", Icon.STAR, "Shortcut+B", AppCommand.Place.MARK).asToggle();
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, ENDING, BOOKMARK);
+    public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, EXPIRING, BOOKMARK);
 
     private final Page page;
     private final OperationCommands operations;
@@ -54,8 +54,8 @@ public final class SearchTool implements SearchView.Actions, Tool {
         KeyspaceSession session = page.cluster().session();
         SearchViewModel model = new SearchViewModel(
                 session.keys(), page.cluster().keys().top(), session.access().separator(), context.background());
-        view = new SearchView(model, context.texts(), context.sentences(), this, context.clock());
-        page.cluster().onFeeds(view::accept);
+        view = new SearchView(model, context.texts(), context.failureMessages(), this, context.clock());
+        page.cluster().onWatchUpdates(view::accept);
     }
 
     @Override
@@ -64,11 +64,11 @@ public final class SearchTool implements SearchView.Actions, Tool {
             view.stopCountdown();
         }
         panes.add(ID, page.text("search.title"), Icon.SEARCH, view);
-        commands.on(OPEN, () -> ask(panes, page.cluster().keys().top()))
-                .on(BELOW, () -> ask(panes, page.cluster().chosenDirectory()))
-                .on(ENDING, () -> {
-                    ask(panes, page.cluster().keys().top());
-                    view.searchEnding();
+        commands.on(OPEN, () -> prompt(panes, page.cluster().keys().top()))
+                .on(BELOW, () -> prompt(panes, page.cluster().selectedDirectory()))
+                .on(EXPIRING, () -> {
+                    prompt(panes, page.cluster().keys().top());
+                    view.searchExpiring();
                 })
                 .toggle(
                         BOOKMARK,
@@ -82,13 +82,13 @@ public final class SearchTool implements SearchView.Actions, Tool {
         if (isDone) {
             page.host().toast(page.text(isMarked ? "bookmark.set" : "bookmark.removed", path.toString()));
         } else {
-            page.host().warn(page.text("bookmark.most", MarkedKeys.MOST));
+            page.host().warn(page.text("bookmark.most", MarkedKeys.MAX_MARKS));
         }
     }
 
-    private void ask(ToolPanes panes, Key directory) {
+    private void prompt(ToolPanes panes, Key directory) {
         panes.open(ID);
-        view.ask(directory);
+        view.prompt(directory);
     }
 
     @Override
@@ -107,19 +107,19 @@ public final class SearchTool implements SearchView.Actions, Tool {
     }
 
     @Override
-    public void changeTime(List<Key> keys) {
-        operations.askTime(keys);
+    public void changeTtl(List<Key> keys) {
+        operations.askTtl(keys);
     }
 
     /** Extends the TTLs as a refresh, which neither resends the values nor notifies watchers. */
     @Override
     public void extend(List<Key> keys, Duration more) {
-        operations.changeTime(keys, new TtlRun.Change.Longer(more), TtlRun.Notice.QUIET);
+        operations.changeTtl(keys, new TtlRun.Change.Extend(more), TtlRun.Notice.QUIET);
     }
 
     @Override
-    public void keepForever(List<Key> keys) {
-        operations.changeTime(keys, new TtlRun.Change.Forever(), TtlRun.Notice.TELL);
+    public void removeTtl(List<Key> keys) {
+        operations.changeTtl(keys, new TtlRun.Change.Remove(), TtlRun.Notice.TELL);
     }
 
     @Override

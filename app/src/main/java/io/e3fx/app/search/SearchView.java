@@ -5,9 +5,9 @@ import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.app.search.SearchViewModel.State;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -56,27 +56,27 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         void delete(List<Key> keys);
 
         /** Prompts for a new TTL for the keys. */
-        void changeTime(List<Key> keys);
+        void changeTtl(List<Key> keys);
 
         /** Extends the keys' TTLs. */
         void extend(List<Key> keys, Duration more);
 
         /** Removes the keys' TTLs. */
-        void keepForever(List<Key> keys);
+        void removeTtl(List<Key> keys);
     }
 
     /** Keeps the column headers fully visible in a small window. */
-    private static final double LEAST_WIDTH = 105;
+    private static final double MIN_WIDTH = 105;
 
     /** The time that one click adds to a TTL. */
-    private static final Duration MORE = Duration.ofHours(1);
+    private static final Duration TTL_EXTENSION = Duration.ofHours(1);
 
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
 
     private final SearchViewModel model;
     private final Texts texts;
-    private final ProblemTexts sentences;
+    private final FailureMessages failureMessages;
     private final Actions actions;
     private final Scheduler clock;
     private boolean isCountingDown = true;
@@ -85,14 +85,14 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private final TableColumn<Hit, Hit> timeLeft;
     private final Label empty = Nodes.label("", "remark");
     private final Label status = Nodes.label("", "find-count");
-    private final Ticking ticking;
+    private final Ticker ticking;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Creates the view. Closing it also closes the model. */
-    public SearchView(SearchViewModel model, Texts texts, ProblemTexts sentences, Actions actions, Scheduler clock) {
+    public SearchView(SearchViewModel model, Texts texts, FailureMessages failureMessages, Actions actions, Scheduler clock) {
         this.model = model;
         this.texts = texts;
-        this.sentences = sentences;
+        this.failureMessages = failureMessages;
         this.actions = actions;
         this.clock = clock;
         form = new SearchForm(texts, model.top(), this::search, model::stop);
@@ -110,18 +110,18 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         form.addBeside(
                 status,
                 Nodes.spacer(),
-                timed(action(Icon.ADD, "extend", () -> actions.extend(chosen(), MORE))),
-                timed(action(Icon.CHECK, "keep", () -> actions.keepForever(chosen()))),
+                timed(action(Icon.ADD, "extend", () -> actions.extend(selectedKeys(), TTL_EXTENSION))),
+                timed(action(Icon.CHECK, "keep", () -> actions.removeTtl(selectedKeys()))),
                 action(Icon.COPY, "copy", this::copy),
-                action(Icon.CLOCK, "time", () -> actions.changeTime(chosen())),
-                action(Icon.DELETE, "delete", () -> actions.delete(chosen())));
+                action(Icon.CLOCK, "time", () -> actions.changeTtl(selectedKeys())),
+                action(Icon.DELETE, "delete", () -> actions.delete(selectedKeys())));
         for (Region part : new Region[] {table, this}) {
             part.setMinHeight(0);
         }
         setTop(form);
         setCenter(table);
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
-        ticking = new Ticking(clock, TICK, this::tick);
+        ticking = new Ticker(clock, TICK, this::tick);
         subscriptions.add(ticking::stop);
         subscriptions.add(sceneProperty().subscribe(scene -> {
             if (scene == null) {
@@ -131,23 +131,23 @@ public final class SearchView extends BorderPane implements AutoCloseable {
             }
         }));
         subscriptions.add(model.stateProperty().subscribe(_ -> show()));
-        subscriptions.add(model.lookedProperty().subscribe(_ -> show()));
+        subscriptions.add(model.scannedProperty().subscribe(_ -> show()));
         subscriptions.add(model.hits().subscribe(this::show));
     }
 
     /** Restricts the search to this directory and focuses the query field. */
-    public void ask(Key directory) {
-        form.ask(directory);
+    public void prompt(Key directory) {
+        form.prompt(directory);
     }
 
     /** Searches for keys that expire within the selected time, or within an hour if none is selected. */
-    public void searchEnding() {
-        form.searchEnding();
+    public void searchExpiring() {
+        form.searchExpiring();
     }
 
     /** Applies watch updates, preserving the selection when a new TTL reorders the rows. */
     public void accept(List<WatchUpdate> updates) {
-        Set<Key> before = Set.copyOf(chosen());
+        Set<Key> before = Set.copyOf(selectedKeys());
         if (model.accept(updates)) {
             reselect(before);
         }
@@ -168,15 +168,15 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         model.close();
     }
 
-    private void search(SearchInput asked) {
-        boolean isTimed = asked.choices().lifetime() != SearchInput.Lifetime.ANY;
+    private void search(SearchInput input) {
+        boolean isTimed = input.choices().lifetime() != SearchInput.Lifetime.ANY;
         if (isTimed && !timeLeft.isVisible()) {
             table.getSortOrder().setAll(List.of(timeLeft));
         } else if (!isTimed) {
             table.getSortOrder().remove(timeLeft);
         }
         timeLeft.setVisible(isTimed);
-        model.search(asked);
+        model.search(input);
     }
 
     private void buildTable() {
@@ -191,7 +191,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         table.getColumns()
                 .add(column(
                         "index",
-                        LEAST_WIDTH,
+                        MIN_WIDTH,
                         hit -> hit.modRevision() == 0 ? "" : Texts.number(hit.modRevision()),
                         Comparator.comparingLong(Hit::modRevision)));
         table.getColumns().add(column("value", 420, Hit::excerpt, Comparator.comparing(Hit::excerpt)));
@@ -207,7 +207,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private TableColumn<Hit, Hit> column(String name, double width, Function<Hit, String> text, Comparator<Hit> order) {
         TableColumn<Hit, Hit> column = new TableColumn<>(texts.get("search.column." + name));
         column.setPrefWidth(width);
-        column.setMinWidth(Math.min(width, LEAST_WIDTH));
+        column.setMinWidth(Math.min(width, MIN_WIDTH));
         column.setReorderable(false);
         column.setComparator(order);
         column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
@@ -218,8 +218,8 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private TableRow<Hit> row() {
         TableRow<Hit> row = new TableRow<>();
         row.addEventHandler(MouseEvent.MOUSE_CLICKED, click -> {
-            boolean isChoosing = click.isShortcutDown() || click.isShiftDown();
-            if (!row.isEmpty() && !isChoosing && click.getButton() == MouseButton.PRIMARY) {
+            boolean isSelecting = click.isShortcutDown() || click.isShiftDown();
+            if (!row.isEmpty() && !isSelecting && click.getButton() == MouseButton.PRIMARY) {
                 actions.open(row.getItem().key());
             }
         });
@@ -240,7 +240,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         return Nodes.shownWhen(button, timeLeft.visibleProperty());
     }
 
-    private List<Key> chosen() {
+    private List<Key> selectedKeys() {
         return table.getSelectionModel().getSelectedItems().stream()
                 .map(Hit::key)
                 .toList();
@@ -261,12 +261,12 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         if (press.getCode() == KeyCode.ESCAPE && model.stateProperty().get() instanceof State.Running) {
             model.stop();
             press.consume();
-        } else if (table.isFocused() && !chosen().isEmpty()) {
+        } else if (table.isFocused() && !selectedKeys().isEmpty()) {
             if (press.getCode() == KeyCode.ENTER) {
                 actions.open(table.getSelectionModel().getSelectedItem().key());
                 press.consume();
             } else if (Shortcuts.isDelete(press)) {
-                actions.delete(chosen());
+                actions.delete(selectedKeys());
                 press.consume();
             } else if (COPY.match(press)) {
                 copy();
@@ -292,7 +292,7 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     /** Updates the countdowns in place. Recreating the cells would lose a click in progress. */
     private void tick() {
         model.tick(clock.instant(), update -> {
-            Set<Key> before = Set.copyOf(chosen());
+            Set<Key> before = Set.copyOf(selectedKeys());
             update.run();
             reselect(before);
         });
@@ -311,11 +311,11 @@ public final class SearchView extends BorderPane implements AutoCloseable {
         Optional<String> problem = problem(now);
         Nodes.style(status, "field-problem", problem.isPresent());
         String counted = texts.get(
-                "search.counted", model.hits().size(), model.lookedProperty().get());
+                "search.counted", model.hits().size(), model.scannedProperty().get());
         status.setText(
                 now instanceof State.None
                         ? ""
-                        : problem.map(why -> counted + ". " + why).orElse(counted));
+                        : problem.map(reason -> counted + ". " + reason).orElse(counted));
         boolean isNothing = now instanceof State.Ended && problem.isEmpty();
         String kind = isNothing ? "nothing" : now instanceof State.Running ? "running" : "none";
         empty.setText(texts.get("search." + kind));
@@ -325,13 +325,13 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private Optional<String> problem(State state) {
         return switch (state) {
             case State.None _, State.Running _ -> Optional.empty();
-            case State.Wrong(String message) -> Optional.of(texts.get("search.wrong", message));
+            case State.InvalidPattern(String message) -> Optional.of(texts.get("search.wrong", message));
             case State.Stopped _ -> Optional.of(texts.get("search.stopped"));
-            case State.Failed(var why) -> Optional.of(sentences.apply(why));
+            case State.Failed(var reason) -> Optional.of(failureMessages.apply(reason));
             case State.Ended(Search.End end) ->
                 switch (end) {
-                    case Search.End.Done(int refused) when refused == 0 -> Optional.empty();
-                    case Search.End.Done(int refused) -> Optional.of(texts.get("search.refused", refused));
+                    case Search.End.Done(int denied) when denied == 0 -> Optional.empty();
+                    case Search.End.Done(int denied) -> Optional.of(texts.get("search.refused", denied));
                     case Search.End.Full _ -> Optional.of(texts.get("search.full"));
                     case Search.End.TooSlow(Key key) -> Optional.of(texts.get("search.tooSlow", key.toString()));
                 };

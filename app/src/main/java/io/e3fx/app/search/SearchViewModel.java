@@ -4,7 +4,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxBatch;
 import io.e3fx.app.keys.LeaseExpirations;
 import io.e3fx.app.search.Search.End;
-import io.e3fx.app.search.Search.News;
+import io.e3fx.app.search.Search.Update;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
@@ -33,7 +33,7 @@ public final class SearchViewModel implements AutoCloseable {
         record None() implements State {}
 
         /** The regular expression is invalid. The message comes from its parser. */
-        record Wrong(String message) implements State {}
+        record InvalidPattern(String message) implements State {}
 
         record Running() implements State {}
 
@@ -52,13 +52,13 @@ public final class SearchViewModel implements AutoCloseable {
     private final char separator;
     private final Background background;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.None());
-    private final ReadOnlyObjectWrapper<Long> looked = new ReadOnlyObjectWrapper<>(0L);
+    private final ReadOnlyObjectWrapper<Long> scanned = new ReadOnlyObjectWrapper<>(0L);
     private final ObservableList<Hit> hits = FXCollections.observableArrayList();
     private final LeaseExpirations leases;
-    private Subscription underWay = Subscription.EMPTY;
+    private Subscription inFlight = Subscription.EMPTY;
     private long openedIndex;
     private boolean isTimed;
-    private int number;
+    private int generation;
 
     /**
      * Creates an idle model.
@@ -84,11 +84,11 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     /** The number of keys and directories scanned. */
-    ReadOnlyObjectProperty<Long> lookedProperty() {
-        return looked.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Long> scannedProperty() {
+        return scanned.getReadOnlyProperty();
     }
 
-    /** The hits so far; at most {@link Search#MOST_HITS}. */
+    /** The hits so far; at most {@link Search#MAX_HITS}. */
     ObservableList<Hit> hits() {
         return hits;
     }
@@ -114,11 +114,11 @@ public final class SearchViewModel implements AutoCloseable {
         }
         List<Hit> now =
                 hits.stream().flatMap(hit -> after(changes, hit).stream()).toList();
-        boolean isOther = !now.equals(hits);
-        if (isOther) {
+        boolean isChanged = !now.equals(hits);
+        if (isChanged) {
             hits.setAll(now);
         }
-        return isOther;
+        return isChanged;
     }
 
     /**
@@ -156,23 +156,23 @@ public final class SearchViewModel implements AutoCloseable {
     void search(SearchInput form) {
         stop();
         hits.clear();
-        looked.set(0L);
+        scanned.set(0L);
         Query query;
         try {
             query = form.query(separator, openedIndex);
-        } catch (PatternSyntaxException wrong) {
-            state.set(new State.Wrong(wrong.getDescription()));
+        } catch (PatternSyntaxException invalid) {
+            state.set(new State.InvalidPattern(invalid.getDescription()));
             return;
         }
         isTimed = query.wantsTime();
-        int mine = number;
-        FxBatch<News> news = FxBatch.calm(background.mailbox(), batch -> {
-            if (mine == number) {
+        int mine = generation;
+        FxBatch<Update> news = FxBatch.throttled(background.mailbox(), batch -> {
+            if (mine == generation) {
                 take(batch);
             }
         });
         state.set(new State.Running());
-        underWay = background.request(
+        inFlight = background.request(
                 () -> new Search(query, news::add).run(keys, form.directory()),
                 end -> state.set(new State.Ended(end)),
                 failure -> state.set(new State.Failed(failure)));
@@ -180,9 +180,9 @@ public final class SearchViewModel implements AutoCloseable {
 
     /** Cancels the running search and retains its hits. */
     void stop() {
-        number++;
-        underWay.unsubscribe();
-        underWay = Subscription.EMPTY;
+        generation++;
+        inFlight.unsubscribe();
+        inFlight = Subscription.EMPTY;
         if (state.get() instanceof State.Running) {
             state.set(new State.Stopped());
         }
@@ -193,12 +193,12 @@ public final class SearchViewModel implements AutoCloseable {
         stop();
     }
 
-    private void take(List<News> batch) {
+    private void take(List<Update> batch) {
         List<Hit> found = new ArrayList<>();
-        for (News news : batch) {
+        for (Update news : batch) {
             switch (news) {
-                case News.Found(Hit hit) -> found.add(hit);
-                case News.Looked(long count) -> looked.set(count);
+                case Update.Found(Hit hit) -> found.add(hit);
+                case Update.Scanned(long count) -> scanned.set(count);
             }
         }
         hits.addAll(found);

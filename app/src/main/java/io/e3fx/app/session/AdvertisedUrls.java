@@ -13,7 +13,7 @@ final class AdvertisedUrls {
     private final Endpoint entered;
     private final MemberLocator locator;
 
-    AdvertisedUrls(ClusterAccess access, ClusterClient client) {
+    AdvertisedUrls(ConnectionSettings access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
         // The check reads no keys, so detecting another cluster with the same IDs is left to the session.
         this.locator = new MemberLocator(
@@ -23,13 +23,13 @@ final class AdvertisedUrls {
     /**
      * The members that do not respond, and advertise a URL that can be mapped.
      *
-     * @param answering the ID of the member that has just responded at the entered address
+     * @param respondingId the ID of the member that has just responded at the entered address
      */
-    List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String answering) throws InterruptedException {
+    List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String respondingId) throws InterruptedException {
         return locator.locate(members).locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .map(MemberLocator.Location::member)
-                .filter(member -> !member.id().equals(answering))
+                .filter(member -> !member.id().equals(respondingId))
                 .flatMap(member -> suggestion(member).stream())
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.util.Optional;
 
 /** Detects whether to open a cluster with the v2 or the v3 API. Stateless. */
@@ -27,7 +27,7 @@ public final class ApiSearch {
      *
      * @return absent if v3 does not respond and v2 is not in use: the keys may be behind a proxy that blocks gRPC
      */
-    public static Optional<ApiVersion> of(ClusterAccess access) throws InterruptedException {
+    public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
         Use v2 = use(access.with(ApiVersion.V2), true);
         Use v3 = use(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
         if (v2.compareTo(v3) > 0 && v2 != Use.EMPTY) {
@@ -37,22 +37,22 @@ public final class ApiSearch {
     }
 
     /** A listing of v3 keys walks etcd's index, so it is skipped where it cannot change the result. */
-    private static Use use(ClusterAccess access, boolean looksForKeys) throws InterruptedException {
+    private static Use use(ConnectionSettings access, boolean looksForKeys) throws InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
             if (looksForKeys) {
                 return FirstChild.of(client, access.start()).isPresent() ? Use.HAS_KEYS : Use.EMPTY;
             }
             var _ = client.newestIndex(access.start());
             return Use.EMPTY;
-        } catch (RefusedException refused) {
-            if (refused.is(Reason.NOT_FOUND)) {
+        } catch (RejectedException rejected) {
+            if (rejected.is(Reason.NOT_FOUND)) {
                 // A mistyped v2 directory is reported if v2 is in use, instead of opening an empty v3 prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;
                 return isInUse ? Use.PROTECTED : Use.EMPTY;
             }
-            return refused.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
+            return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
             // Without a quorum, a v3 login or listing fails although the API is there.
             return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;

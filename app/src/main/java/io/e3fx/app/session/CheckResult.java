@@ -31,7 +31,7 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
         record Failed(Duration duration, ConnectionFinding finding) implements Step {}
 
         /** The step does not apply to this connection. */
-        record LeftOut() implements Step {}
+        record Skipped() implements Step {}
     }
 
     /** The state before the first step. */

@@ -15,7 +15,7 @@ final class Clients {
     private Clients() {}
 
     /** Opens a client for the connection's API version. */
-    static ClusterClient open(ClusterAccess access, ClientOptions options) {
+    static ClusterClient open(ConnectionSettings access, ClientOptions options) {
         return ClusterClients.open(access.api(), access.endpoints(), options);
     }
 

@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.WritableKeys;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +41,10 @@ public final class ClusterAccounts {
      *
      * @param access a connection with the user's credentials
      */
-    public static void checkLogin(ClusterAccess access) throws EtcdException, InterruptedException {
+    public static void checkLogin(ConnectionSettings access) throws EtcdException, InterruptedException {
         try (ClusterClient client = Clients.open(access, access.options())) {
             var _ = FirstChild.of(client, access.start());
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             if (!rejected.is(Reason.NOT_FOUND)) {
                 throw rejected;
             }

@@ -20,9 +20,9 @@ import java.util.concurrent.Executors;
 public final class ClusterLeases {
 
     /** The list is limited because each lease requires a separate request. */
-    static final int MOST = 1000;
+    static final int MAX_LISTED = 1000;
 
-    private static final int AT_ONCE = 16;
+    private static final int MAX_CONCURRENT_READS = 16;
 
     /** The maximum delay before retrying a renewal that got no response. */
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -34,10 +34,10 @@ public final class ClusterLeases {
      * The current leases.
      *
      * @param leases sorted by ID
-     * @param leftOut the number of leases omitted because they exceed {@link #MOST} or have keys that the user may not
+     * @param omitted the number of leases omitted because they exceed {@link #MAX_LISTED} or have keys that the user may not
      *     read
      */
-    public record Listed(List<Lease> leases, int leftOut) {
+    public record Listed(List<Lease> leases, int omitted) {
         public Listed {
             leases = List.copyOf(leases);
         }
@@ -64,8 +64,8 @@ public final class ClusterLeases {
         List<Long> ids = polls.ids();
         Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();
         List<Optional<Lease>> leases;
-        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, scheduler.threads("lease-read"))) {
-            leases = FanOut.poll(threads, ids.stream().limit(MOST).toList(), id -> {
+        try (ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_READS, scheduler.threads("lease-read"))) {
+            leases = FanOut.poll(threads, ids.stream().limit(MAX_LISTED).toList(), id -> {
                 try {
                     return polls.read(id);
                 } catch (EtcdException failure) {
@@ -125,7 +125,7 @@ public final class ClusterLeases {
                 }
                 pause = ttl.dividedBy(RENEWALS);
             } catch (EtcdException failure) {
-                if (!failure.mayPass() && !failure.is(Reason.OUTCOME_UNKNOWN)) {
+                if (!failure.isTransient() && !failure.is(Reason.OUTCOME_UNKNOWN)) {
                     throw failure;
                 }
                 pause = pause.compareTo(RETRY) < 0 ? pause : RETRY;

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ public final class ClusterMaintenance {
      *
      * @param status absent if the member does not respond or denies this user
      */
-    public record Told(MemberView member, Optional<Maintenance.Status> status, OptionalLong quotaBytes) {}
+    public record MemberReport(ObservedMember member, Optional<Maintenance.Status> status, OptionalLong quotaBytes) {}
 
     /**
      * The database status of all members. Immutable.
      *
-     * @param isRefused whether a member rejected the status request
+     * @param isRejected whether a member rejected the status request
      */
-    public record Overview(List<Told> members, boolean isRefused) {
+    public record Overview(List<MemberReport> members, boolean isRejected) {
 
         /** The overview before the first request. */
         public static final Overview NOTHING = new Overview(List.of(), false);
@@ -40,7 +40,7 @@ public final class ClusterMaintenance {
         /** The alarms of all members. */
         public List<Alarm> alarms() {
             return members.stream()
-                    .flatMap(told -> told.status().stream())
+                    .flatMap(report -> report.status().stream())
                     .flatMap(status -> status.alarms().stream())
                     .distinct()
                     .toList();
@@ -48,7 +48,7 @@ public final class ClusterMaintenance {
 
         /** Whether any member has reported its status to this user. */
         public boolean hasStatus() {
-            return members.stream().anyMatch(told -> told.status().isPresent());
+            return members.stream().anyMatch(report -> report.status().isPresent());
         }
     }
 
@@ -56,7 +56,7 @@ public final class ClusterMaintenance {
     public interface Monitor {
 
         /** Whether the user has cancelled the operation. Checked before each step. */
-        boolean isEnded();
+        boolean isCancelled();
 
         /**
          * Reports progress.
@@ -73,13 +73,13 @@ public final class ClusterMaintenance {
         record Done() implements Outcome {}
 
         /** The user cancelled the operation. */
-        record Ended() implements Outcome {}
+        record Cancelled() implements Outcome {}
 
         /** The file could not be written. */
         record NotWritten(String details) implements Outcome {}
 
         /** Nothing was done, because these members are needed and not available. */
-        record Unreachable(List<MemberView> members) implements Outcome {}
+        record Unreachable(List<ObservedMember> members) implements Outcome {}
 
         /**
          * A verified snapshot is in the file.
@@ -107,10 +107,10 @@ public final class ClusterMaintenance {
     /** The members' space quotas, which Status reports only since etcd 3.6. Absent where unknown. */
     public interface Quotas {
         /** Returns the last known quota without blocking. */
-        OptionalLong cached(MemberView member);
+        OptionalLong cached(ObservedMember member);
 
         /** Reads the quota from the member. */
-        OptionalLong read(MemberView member) throws InterruptedException;
+        OptionalLong read(ObservedMember member) throws InterruptedException;
     }
 
     private interface Work {
@@ -118,40 +118,40 @@ public final class ClusterMaintenance {
     }
 
     private final Maintenance maintenance;
-    private final Maintenance questions;
+    private final Maintenance polls;
     private final Quotas quotas;
 
     /**
      * Uses separate clients for operations and for status requests.
      *
-     * @param questions sends status requests, with short timeouts
+     * @param polls sends status requests, with short timeouts
      */
-    public ClusterMaintenance(Maintenance maintenance, Maintenance questions, Quotas quotas) {
+    public ClusterMaintenance(Maintenance maintenance, Maintenance polls, Quotas quotas) {
         this.quotas = quotas;
         this.maintenance = maintenance;
-        this.questions = questions;
+        this.polls = polls;
     }
 
     /** Requests the status of every member that is up. */
-    public Overview look(ClusterView cluster) {
-        List<Told> members = new ArrayList<>();
-        boolean isRefused = false;
-        for (MemberView member : cluster.members()) {
+    public Overview readOverview(ObservedCluster cluster) {
+        List<MemberReport> members = new ArrayList<>();
+        boolean isRejected = false;
+        for (ObservedMember member : cluster.members()) {
             Optional<Maintenance.Status> status = Optional.empty();
             try {
-                if (member.standing().isUp()) {
-                    status = Optional.of(questions.status(endpoint(member)));
+                if (member.observedState().isUp()) {
+                    status = Optional.of(polls.status(endpoint(member)));
                 }
-            } catch (RefusedException _) {
-                isRefused = true;
+            } catch (RejectedException _) {
+                isRejected = true;
             } catch (EtcdException _) {
                 // The member is listed without a status.
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
-            members.add(new Told(member, status, quotas.cached(member)));
+            members.add(new MemberReport(member, status, quotas.cached(member)));
         }
-        return new Overview(members, isRefused);
+        return new Overview(members, isRejected);
     }
 
     /** Compacts the history before the given revision. Also succeeds if it is already compacted. */
@@ -159,9 +159,9 @@ public final class ClusterMaintenance {
         return run(() -> {
             try {
                 maintenance.compact(index);
-            } catch (RefusedException refused) {
-                if (!refused.is(Reason.COMPACTED)) {
-                    throw refused;
+            } catch (RejectedException rejected) {
+                if (!rejected.is(Reason.COMPACTED)) {
+                    throw rejected;
                 }
             }
             return new Outcome.Done();
@@ -178,7 +178,7 @@ public final class ClusterMaintenance {
     }
 
     /** Transfers leadership to the given member. */
-    public Outcome moveLeader(ClusterView cluster, MemberView next) throws EtcdException {
+    public Outcome moveLeader(ObservedCluster cluster, ObservedMember next) throws EtcdException {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
         if (members.leaderCandidates().stream().noneMatch(member -> member.id().equals(next.id()))) {
             return new Outcome.Unreachable(members.skipped());
@@ -194,18 +194,18 @@ public final class ClusterMaintenance {
      *
      * @param done receives the result of each member
      */
-    public Outcome defragment(ClusterView cluster, List<Defragmented> done, Monitor monitor) throws EtcdException {
+    public Outcome defragment(ObservedCluster cluster, List<Defragmented> done, Monitor monitor) throws EtcdException {
         MaintenanceMembers choice = new MaintenanceMembers(cluster);
-        List<MemberView> members = choice.ready();
+        List<ObservedMember> members = choice.ready();
         if (members.isEmpty()) {
             return new Outcome.Unreachable(choice.skipped());
         }
         return run(() -> {
             for (int i = 0; i < members.size(); i++) {
-                if (monitor.isEnded()) {
-                    return new Outcome.Ended();
+                if (monitor.isCancelled()) {
+                    return new Outcome.Cancelled();
                 }
-                MemberView member = members.get(i);
+                ObservedMember member = members.get(i);
                 monitor.at(member.name(), (double) i / members.size());
                 done.add(SpaceReclaim.defragment(maintenance, member));
             }
@@ -219,13 +219,13 @@ public final class ClusterMaintenance {
      *
      * @param done receives the result of each member
      */
-    public Outcome reclaim(ClusterView cluster, long revision, List<Defragmented> done, Monitor monitor)
+    public Outcome reclaim(ObservedCluster cluster, long revision, List<Defragmented> done, Monitor monitor)
             throws EtcdException {
         return run(() -> new SpaceReclaim(maintenance, quotas, monitor).run(cluster, revision, done));
     }
 
     /** Saves the cluster's database. An existing file is replaced only by a complete and verified snapshot. */
-    public Outcome snapshot(ClusterView cluster, Path file, Monitor monitor) throws EtcdException {
+    public Outcome snapshot(ObservedCluster cluster, Path file, Monitor monitor) throws EtcdException {
         return run(() ->
                 new SnapshotDownload(maintenance, file.toAbsolutePath(), monitor).run(new MaintenanceMembers(cluster)));
     }
@@ -237,12 +237,12 @@ public final class ClusterMaintenance {
             return new Outcome.NotWritten(String.valueOf(failure.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Outcome.Ended();
+            return new Outcome.Cancelled();
         }
     }
 
     /** Members that are up have an address. */
-    static Endpoint endpoint(MemberView member) {
+    static Endpoint endpoint(ObservedMember member) {
         return new Endpoint(member.clientUrl().orElseThrow());
     }
 }

@@ -11,7 +11,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.http.RawReply;
 import io.e3fx.launcher.client.http.RawRequest;
@@ -42,19 +42,19 @@ public final class ConnectionCheck {
     private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
 
     /** Bounds the time spent probing members. Clusters normally have fewer voters. */
-    private static final int MOST_MEMBERS = 9;
+    private static final int MAX_MEMBERS = 9;
 
     private static final String KEYS = "/v2/keys";
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
 
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final Duration stepLimit;
     private final TlsProbe probe;
     private final Consumer<? super CheckResult> progress;
     private CheckResult result = CheckResult.NOTHING;
-    private long beganNanos;
+    private long startNanos;
 
     /** The address that is being checked. */
     private Endpoint endpoint;
@@ -64,13 +64,13 @@ public final class ConnectionCheck {
      *
      * @param progress notified after each step, on the checking thread
      */
-    public ConnectionCheck(ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress) {
+    public ConnectionCheck(ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress) {
         this(access, clock, progress, STEP_LIMIT);
     }
 
     /** Creates a check with a custom connect and response timeout. */
     ConnectionCheck(
-            ClusterAccess access, InstantSource clock, Consumer<? super CheckResult> progress, Duration stepLimit) {
+            ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress, Duration stepLimit) {
         this.stepLimit = stepLimit;
         this.access = access;
         this.endpoint = access.endpoints().getFirst();
@@ -91,7 +91,7 @@ public final class ConnectionCheck {
 
     private boolean openTunnel() throws InterruptedException {
         if (access.ssh().isEmpty()) {
-            tell(CheckStep.SSH, new CheckResult.Step.LeftOut());
+            report(CheckStep.SSH, new CheckResult.Step.Skipped());
             return true;
         }
         begin();
@@ -118,7 +118,7 @@ public final class ConnectionCheck {
         result = furthest;
         CheckStep last = Collections.max(result.steps().keySet());
         if (findings.size() > 1 && result.steps().get(last) instanceof CheckResult.Step.Failed failed) {
-            tell(last, new CheckResult.Step.Failed(failed.duration(), new ConnectionFinding.NoAddress(findings)));
+            report(last, new CheckResult.Step.Failed(failed.duration(), new ConnectionFinding.NoAddress(findings)));
         }
         return result;
     }
@@ -126,7 +126,7 @@ public final class ConnectionCheck {
     /** Whether etcd responds at this address; if so, the steps that concern the whole cluster are done too. */
     private boolean checkAddress() throws InterruptedException {
         Optional<String> address = resolve();
-        if (address.isEmpty() || !connect(address.get()) || !shakeHands()) {
+        if (address.isEmpty() || !connect(address.get()) || !handshake()) {
             return false;
         }
         try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
@@ -139,13 +139,13 @@ public final class ConnectionCheck {
     }
 
     /** Puts the responding address first, so that later steps do not wait for the others again. */
-    private ClusterAccess responding() {
+    private ConnectionSettings responding() {
         return access.preferring(endpoint);
     }
 
     private Optional<String> resolve() throws InterruptedException {
         if (access.ssh().isPresent()) {
-            tell(CheckStep.DNS, new CheckResult.Step.LeftOut());
+            report(CheckStep.DNS, new CheckResult.Step.Skipped());
             return Optional.of(endpoint.host());
         }
         begin();
@@ -166,7 +166,7 @@ public final class ConnectionCheck {
         try (var _ = probe.connect(endpoint)) {
             return passed(CheckStep.TCP, authority);
         } catch (SocketTimeoutException _) {
-            return failed(CheckStep.TCP, new ConnectionFinding.Silent(authority));
+            return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));
         } catch (ConnectException _) {
             return failed(
                     CheckStep.TCP,
@@ -174,20 +174,20 @@ public final class ConnectionCheck {
                             ? new ConnectionFinding.NotForwarded(authority)
                             : new ConnectionFinding.Refused(authority));
         } catch (IOException _) {
-            return failed(CheckStep.TCP, new ConnectionFinding.Silent(authority));
+            return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));
         }
     }
 
-    private boolean shakeHands() throws InterruptedException {
+    private boolean handshake() throws InterruptedException {
         if (!endpoint.isSecure()) {
-            tell(CheckStep.TLS, new CheckResult.Step.LeftOut());
+            report(CheckStep.TLS, new CheckResult.Step.Skipped());
             return true;
         }
         begin();
 
         return switch (probe.probe(endpoint)) {
             case TlsProbe.Outcome.Trusted trusted -> passed(CheckStep.TLS, trusted.issuer());
-            case TlsProbe.Outcome.Not not -> failed(CheckStep.TLS, not.finding());
+            case TlsProbe.Outcome.Failed not -> failed(CheckStep.TLS, not.finding());
         };
     }
 
@@ -198,7 +198,7 @@ public final class ConnectionCheck {
             passed(CheckStep.VERSION, "etcd " + version);
             return Optional.of(version);
         } catch (EtcdException failure) {
-            Optional<String> version = isSilence(failure) ? Optional.empty() : grpcVersion();
+            Optional<String> version = isTimeout(failure) ? Optional.empty() : grpcVersion();
             version.ifPresentOrElse(
                     found -> passed(CheckStep.VERSION, ("etcd " + found).strip()),
                     () -> failed(CheckStep.VERSION, versionFinding(failure)));
@@ -210,14 +210,14 @@ public final class ConnectionCheck {
     private Optional<String> grpcVersion() throws InterruptedException {
         try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
             return Optional.of(client.maintenance().status(endpoint).version());
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             return e.is(Reason.PERMISSION_DENIED) ? Optional.of("") : Optional.empty();
         } catch (EtcdException _) {
             return Optional.empty();
         }
     }
 
-    private static boolean isSilence(EtcdException failure) {
+    private static boolean isTimeout(EtcdException failure) {
         return failure instanceof UnavailableException unavailable
                 && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
     }
@@ -227,8 +227,8 @@ public final class ConnectionCheck {
         if (!endpoint.isSecure() && speaksTls()) {
             return new ConnectionFinding.TlsServer(endpoint.authority());
         }
-        if (isSilence(failure)) {
-            return new ConnectionFinding.Silent(endpoint.authority());
+        if (isTimeout(failure)) {
+            return new ConnectionFinding.NoResponse(endpoint.authority());
         }
         return failure instanceof UnavailableException || failure.is(Reason.NOT_ETCD)
                 ? new ConnectionFinding.NotEtcd(failure.details())
@@ -240,10 +240,10 @@ public final class ConnectionCheck {
 
         return switch (probe.probe(secure)) {
             case TlsProbe.Outcome.Trusted _ -> true;
-            case TlsProbe.Outcome.Not not ->
+            case TlsProbe.Outcome.Failed not ->
                 switch (not.finding()) {
                     case ConnectionFinding.Expired _,
-                            ConnectionFinding.OtherName _,
+                            ConnectionFinding.HostnameMismatch _,
                             ConnectionFinding.Untrusted _,
                             ConnectionFinding.EmptyIssuer _,
                             ConnectionFinding.ClientCertificate _ -> true;
@@ -264,17 +264,17 @@ public final class ConnectionCheck {
     }
 
     private boolean keysOfV3(String version) throws InterruptedException {
-        ClusterAccess v3 = responding().with(ApiVersion.V3);
+        ConnectionSettings v3 = responding().with(ApiVersion.V3);
         try (ClusterClient client = Clients.open(v3, v3.options().withLimits(limits()))) {
             var _ = client.confirm();
             passed(CheckStep.KEYS, ApiVersion.V3.toString());
             begin();
             return passed(
                     CheckStep.AUTH, access.credentials().map(Credentials::user).orElse(""));
-        } catch (RefusedException refused) {
+        } catch (RejectedException rejected) {
             passed(CheckStep.KEYS, ApiVersion.V3.toString());
             begin();
-            return failed(CheckStep.AUTH, stranger());
+            return failed(CheckStep.AUTH, authFinding());
         } catch (EtcdException failure) {
             return failed(CheckStep.KEYS, v3Finding(failure, version));
         }
@@ -293,7 +293,7 @@ public final class ConnectionCheck {
         return isBlocked ? new ConnectionFinding.NoGrpc(version) : new ConnectionFinding.Other(failure);
     }
 
-    private ConnectionFinding stranger() {
+    private ConnectionFinding authFinding() {
         return access.credentials()
                 .<ConnectionFinding>map(user -> new ConnectionFinding.WrongUser(
                         user.user(), access.start().toString()))
@@ -307,7 +307,7 @@ public final class ConnectionCheck {
     /** Uses HEAD to avoid downloading the directory, which may hold a million keys. */
     private boolean keysOfV2(V2Client client) throws InterruptedException {
         try {
-            String start = access.startToAsk();
+            String start = access.startRequestPath();
             RawReply reply = client.send(RawRequest.of("HEAD", KEYS + start));
             if (reply.status() == NOT_FOUND && !access.start().isRoot()) {
                 reply = client.send(RawRequest.of("HEAD", KEYS + "/"));
@@ -321,7 +321,7 @@ public final class ConnectionCheck {
                 case UNAUTHORIZED, FORBIDDEN -> {
                     passed(CheckStep.KEYS, "v2");
                     begin();
-                    yield failed(CheckStep.AUTH, stranger());
+                    yield failed(CheckStep.AUTH, authFinding());
                 }
                 default -> {
                     if (!reply.isSuccess()) {
@@ -341,28 +341,28 @@ public final class ConnectionCheck {
 
     private void members() throws InterruptedException {
         begin();
-        ClusterAccess found = responding().with(result.api().orElse(ApiVersion.V2));
+        ConnectionSettings found = responding().with(result.api().orElse(ApiVersion.V2));
         try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
             List<Member> members =
-                    client.members().value().stream().limit(MOST_MEMBERS).toList();
-            String answering = client.stats().value().id();
+                    client.members().value().stream().limit(MAX_MEMBERS).toList();
+            String respondingId = client.stats().value().id();
             List<ConnectionFinding.Elsewhere> elsewhere =
-                    new AdvertisedUrls(found, client).elsewhere(members, answering);
+                    new AdvertisedUrls(found, client).elsewhere(members, respondingId);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
             // A member that is down at an address that the user entered needs no mapping.
             if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
                 passed(CheckStep.MEMBERS, count);
             } else {
-                tell(
+                report(
                         CheckStep.MEMBERS,
-                        new CheckResult.Step.Warned(taken(), new ConnectionFinding.MembersElsewhere(elsewhere)));
+                        new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.MembersElsewhere(elsewhere)));
             }
         } catch (EtcdException failure) {
 
-            tell(
+            report(
                     CheckStep.MEMBERS,
                     new CheckResult.Step.Warned(
-                            taken(),
+                            elapsed(),
                             failure.is(Reason.PERMISSION_DENIED)
                                     ? new ConnectionFinding.NeedsUser()
                                     : new ConnectionFinding.Other(failure)));
@@ -373,24 +373,24 @@ public final class ConnectionCheck {
         if (Thread.interrupted()) {
             throw new InterruptedException("the check was cancelled");
         }
-        beganNanos = access.scheduler().nanoTime();
+        startNanos = access.scheduler().nanoTime();
     }
 
-    private Duration taken() {
-        return access.scheduler().since(beganNanos);
+    private Duration elapsed() {
+        return access.scheduler().since(startNanos);
     }
 
     private boolean passed(CheckStep step, String fact) {
-        tell(step, new CheckResult.Step.Passed(taken(), fact));
+        report(step, new CheckResult.Step.Passed(elapsed(), fact));
         return true;
     }
 
     private boolean failed(CheckStep step, ConnectionFinding finding) {
-        tell(step, new CheckResult.Step.Failed(taken(), finding));
+        report(step, new CheckResult.Step.Failed(elapsed(), finding));
         return false;
     }
 
-    private void tell(CheckStep step, CheckResult.Step what) {
+    private void report(CheckStep step, CheckResult.Step what) {
         result = result.with(step, what);
         progress.accept(result);
     }

@@ -23,7 +23,7 @@ public sealed interface ConnectionFinding {
     record Refused(String address) implements ConnectionFinding {}
 
     /** No response arrived in time: the host is down or behind a firewall. */
-    record Silent(String address) implements ConnectionFinding {}
+    record NoResponse(String address) implements ConnectionFinding {}
 
     /** The URL is https, but the server does not use TLS. */
     record PlainServer(String address) implements ConnectionFinding {}
@@ -35,7 +35,7 @@ public sealed interface ConnectionFinding {
     record Expired(String issuer, Instant notBefore, Instant notAfter) implements ConnectionFinding {}
 
     /** The certificate was issued for other host names. */
-    record OtherName(String host, List<String> names) implements ConnectionFinding {}
+    record HostnameMismatch(String host, List<String> names) implements ConnectionFinding {}
 
     /** The certificate is not signed by a trusted CA. */
     record Untrusted(String issuer) implements ConnectionFinding {}

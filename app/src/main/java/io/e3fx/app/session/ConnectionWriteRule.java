@@ -21,7 +21,7 @@ public final class ConnectionWriteRule implements WriteRule {
     }
 
     /** The current state. Does not block. */
-    public State look() {
+    public State currentState() {
         return state.get();
     }
 
@@ -32,6 +32,6 @@ public final class ConnectionWriteRule implements WriteRule {
 
     @Override
     public boolean allowsWrites() {
-        return look() == State.ALLOWED;
+        return currentState() == State.ALLOWED;
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v3.V3Client;
 import java.util.function.Function;
 
@@ -51,11 +51,11 @@ record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys) implem
         try {
             var _ = client.at(revision).confirm();
             return false;
-        } catch (RefusedException refused) {
-            if (refused.is(Reason.COMPACTED)) {
+        } catch (RejectedException rejected) {
+            if (rejected.is(Reason.COMPACTED)) {
                 return true;
             }
-            throw refused;
+            throw rejected;
         }
     }
 }

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.util.Optional;
 
 /** Reads a directory as far as its first child. */
@@ -22,7 +22,7 @@ final class FirstChild extends RuntimeException implements Listing {
         FirstChild found = new FirstChild();
         try {
             if (client.keys().list(directory, found).node().isEmpty()) {
-                throw RefusedException.notFound(directory);
+                throw RejectedException.notFound(directory);
             }
         } catch (FirstChild enough) {
             return enough.child;

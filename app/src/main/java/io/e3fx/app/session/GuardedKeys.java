@@ -63,8 +63,8 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isCancelled) {
-        return new GuardedKeys(keys.persistent(isCancelled), guard, true);
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
+        return new GuardedKeys(keys.withRetries(isCancelled), guard, true);
     }
 
     @Override

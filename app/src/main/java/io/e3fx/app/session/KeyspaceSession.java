@@ -26,12 +26,12 @@ public interface KeyspaceSession extends AutoCloseable {
          */
         KeyspaceSession open(
                 Consumer<? super WatchUpdate> feed,
-                Consumer<? super ClusterView> members,
+                Consumer<? super ObservedCluster> members,
                 Consumer<? super LoggedRequest> requests);
     }
 
     /** The settings of the connection. */
-    ClusterAccess access();
+    ConnectionSettings access();
 
     default boolean has(Trait trait) {
         return access().has(trait);
@@ -91,7 +91,7 @@ public interface KeyspaceSession extends AutoCloseable {
     }
 
     /** A member's quota and certificate as last probed; absent before the first probe has ended. Does not block. */
-    default Optional<MemberFacts> facts(MemberView member) {
+    default Optional<MemberFacts> facts(ObservedMember member) {
         return Optional.empty();
     }
 

@@ -1,13 +1,13 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.KeyCount;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.time.Duration;
@@ -54,7 +54,7 @@ public final class Keyspaces implements AutoCloseable {
      * Returns an opener for the connection's keyspace, whose session replaces any earlier one. The caller closes the
      * sessions.
      */
-    public KeyspaceSession.Opener opener(ClusterAccess access) {
+    public KeyspaceSession.Opener opener(ConnectionSettings access) {
         return (feed, members, requests) -> {
             Opened keyspace = new Opened(access, feed, members, requests);
             add(access.api(), keyspace);
@@ -96,13 +96,13 @@ public final class Keyspaces implements AutoCloseable {
     private synchronized void startCounting(ApiVersion api, Opened trigger) {
         Thread running = counters.get(api);
         if (!isClosed && !disabled.contains(api) && (running == null || !running.isAlive())) {
-            ClusterAccess access = opened.getOrDefault(api, trigger).session.access();
+            ConnectionSettings access = opened.getOrDefault(api, trigger).session.access();
             counters.put(api, access.scheduler().start("key-count-" + api, () -> count(access.with(api))));
         }
     }
 
     /** Gives up if the API has never responded, or rejects the user; the next reconnect tries again. */
-    private void count(ClusterAccess access) {
+    private void count(ConnectionSettings access) {
         ApiVersion api = access.api();
         RequestLog log = new RequestLog(LoggedRequest.Origin.POLL, clock, this::log);
         try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
@@ -115,7 +115,7 @@ public final class Keyspaces implements AutoCloseable {
                 update(api, counter);
                 access.scheduler().sleep(TICK);
             }
-        } catch (RefusedException _) {
+        } catch (RejectedException _) {
             report(api, Optional.empty());
         } catch (UnexpectedReplyException e) {
             if (e.httpStatus() == NOT_FOUND) {
@@ -174,9 +174,9 @@ public final class Keyspaces implements AutoCloseable {
         private volatile boolean isLive;
 
         Opened(
-                ClusterAccess access,
+                ConnectionSettings access,
                 Consumer<? super WatchUpdate> feed,
-                Consumer<? super ClusterView> members,
+                Consumer<? super ObservedCluster> members,
                 Consumer<? super LoggedRequest> requests) {
             this.requests = requests;
             Consumer<WatchUpdate> observed = update -> {
@@ -205,7 +205,7 @@ public final class Keyspaces implements AutoCloseable {
                 }
                 case WatchUpdate.Stale stale -> {
                     isLive = false;
-                    if (stale.problem() instanceof RefusedException) {
+                    if (stale.problem() instanceof RejectedException) {
                         // The other API has its own users, and may accept this one.
                         report(api, Optional.empty());
                         startCounting(api.other(), this);
@@ -215,10 +215,10 @@ public final class Keyspaces implements AutoCloseable {
         }
 
         /** A session that is rejected sees all members as down, which says nothing about the other API. */
-        private void share(Map<Endpoint, Standing> standings) {
+        private void share(Map<Endpoint, ObservedState> observedStates) {
             Opened other = opened.get(session.access().api().other());
             if (other != null && isLive) {
-                other.session.use(standings);
+                other.session.use(observedStates);
             }
         }
     }

@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.http.RawRequest;
 import io.e3fx.launcher.client.v3.ValueSample;
 import io.e3fx.launcher.client.v3.ValueSample.Outcome;
@@ -122,14 +122,14 @@ public final class KubernetesGuard {
             }
             sampleEach(directories, DELETED_DIRECTORY);
         } catch (EtcdException failure) {
-            throw state() == State.GUARDING ? new RefusedException(EtcdError.READ_ONLY) : failure;
+            throw state() == State.GUARDING ? new RejectedException(EtcdError.READ_ONLY) : failure;
         } catch (InterruptedException _) {
             // The write has not been sent, so its outcome is not unknown.
             Thread.currentThread().interrupt();
             throw new ClientException(Reason.UNREACHABLE, "interrupted");
         }
         if (state() == State.GUARDING) {
-            throw new RefusedException(EtcdError.READ_ONLY);
+            throw new RejectedException(EtcdError.READ_ONLY);
         }
     }
 

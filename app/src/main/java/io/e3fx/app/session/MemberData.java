@@ -31,7 +31,7 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
         MemberData newest() throws EtcdException, InterruptedException;
     }
 
-    static MemberData newest(V3Client client, ClusterAccess access) throws EtcdException, InterruptedException {
+    static MemberData newest(V3Client client, ConnectionSettings access) throws EtcdException, InterruptedException {
         List<Endpoint> endpoints = client.endpoints();
         Map<Endpoint, EtcdException> failures = new ConcurrentHashMap<>();
         List<Optional<MemberData>> responses = FanOut.poll(access.scheduler(), endpoints, endpoint -> {

@@ -56,7 +56,7 @@ final class MemberLocator {
         }
     }
 
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final FanOut.Poll<Endpoint, Optional<Response>> prober;
     private final TwinCheck twins;
 
@@ -73,7 +73,7 @@ final class MemberLocator {
 
     private boolean hasFoundTwin;
 
-    MemberLocator(ClusterAccess access, FanOut.Poll<Endpoint, Optional<Response>> prober, TwinCheck twins) {
+    MemberLocator(ConnectionSettings access, FanOut.Poll<Endpoint, Optional<Response>> prober, TwinCheck twins) {
         this.twins = twins;
         this.admitted = new HashSet<>(access.addresses().reachable().values());
         this.access = access;
@@ -207,7 +207,7 @@ final class MemberLocator {
         if (!candidates.addresses().isEmpty()) {
             return MemberRoute.Kind.ADVERTISED;
         }
-        return advertised.stream().anyMatch(access::mayAsk) ? MemberRoute.Kind.AMBIGUOUS : MemberRoute.Kind.UNSUPPORTED;
+        return advertised.stream().anyMatch(access::allowsEndpoint) ? MemberRoute.Kind.AMBIGUOUS : MemberRoute.Kind.UNSUPPORTED;
     }
 
     private boolean leadsTo(Endpoint url, Endpoint entered) {
@@ -234,7 +234,7 @@ final class MemberLocator {
                 .flatMap(url -> Stream.ofNullable(access.addresses().reachable().get(url)))
                 .toList();
         return (mapped.isEmpty() ? urls.stream().flatMap(url -> resolve(url, member).stream()) : mapped.stream())
-                .filter(access::mayAsk)
+                .filter(access::allowsEndpoint)
                 .filter(address -> !belongsToAnother(address, member, members))
                 .distinct()
                 .limit(MAX_URLS_PER_MEMBER)

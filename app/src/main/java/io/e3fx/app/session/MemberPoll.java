@@ -4,7 +4,7 @@ import static java.util.function.Predicate.not;
 
 import io.e3fx.app.session.MemberLocator.Location;
 import io.e3fx.app.session.MemberLocator.Round;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
@@ -41,14 +41,14 @@ final class MemberPoll implements Runnable {
     private static final int QUIET_ROUNDS = 20;
 
     /** Limits the discovered endpoints, because each read may try all of them in turn. */
-    private static final int MOST_ENDPOINTS = 32;
+    private static final int MAX_ENDPOINTS = 32;
 
     private final ClusterClient client;
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final WatchLoop watch;
     private final ExecutorService executor;
-    private final Consumer<? super ClusterView> sink;
-    private final Consumer<? super Map<Endpoint, Standing>> found;
+    private final Consumer<? super ObservedCluster> sink;
+    private final Consumer<? super Map<Endpoint, ObservedState>> found;
     private final MemberPoller poller;
     private final MemberLocator locator;
     private final SilentMembers silentMembers;
@@ -67,14 +67,14 @@ final class MemberPoll implements Runnable {
      */
     MemberPoll(
             ClusterClient client,
-            ClusterAccess access,
+            ConnectionSettings access,
             WatchLoop watch,
             TwinCheck twins,
             PeerConnections.Metrics metrics,
             ExecutorService executor,
             InstantSource clock,
-            Consumer<? super ClusterView> sink,
-            Consumer<? super Map<Endpoint, Standing>> found) {
+            Consumer<? super ObservedCluster> sink,
+            Consumer<? super Map<Endpoint, ObservedState>> found) {
         this.client = client;
         this.access = access;
         this.watch = watch;
@@ -91,21 +91,21 @@ final class MemberPoll implements Runnable {
         try {
             List<?> before = List.of();
             int quietRounds = 0;
-            ClusterView view = ClusterView.NOTHING;
+            ObservedCluster view = ObservedCluster.NOTHING;
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
                 boolean wasDenied = isDenied;
                 // Members that require a login are not asked again until the user reconnects.
                 if (!wasDenied || !known.isEmpty() || !watch.isSuspended()) {
                     isDenied = false;
-                    view = ask();
+                    view = poll();
                 }
                 if (isDenied && !wasDenied) {
                     watch.closeStream();
                 }
                 watch.polled(view.etcdIndex().orElse(0));
                 sink.accept(view);
-                List<?> now = List.of(view.etcdIndex(), standings(view));
+                List<?> now = List.of(view.etcdIndex(), observedStates(view));
                 quietRounds = now.equals(before) ? quietRounds + 1 : 0;
                 before = now;
                 access.scheduler().sleep(quietRounds < QUIET_ROUNDS ? PAUSE : QUIET_PAUSE);
@@ -118,8 +118,8 @@ final class MemberPoll implements Runnable {
     }
 
     /** Pauses after the current round, or resumes. May be called by any thread. */
-    synchronized void setPaused(boolean shallPause) {
-        isPaused = shallPause;
+    synchronized void setPaused(boolean shouldPause) {
+        isPaused = shouldPause;
         notifyAll();
     }
 
@@ -129,11 +129,11 @@ final class MemberPoll implements Runnable {
         }
     }
 
-    private static List<Standing> standings(ClusterView view) {
-        return view.members().stream().map(MemberView::standing).toList();
+    private static List<ObservedState> observedStates(ObservedCluster view) {
+        return view.members().stream().map(ObservedMember::observedState).toList();
     }
 
-    private ClusterView ask() throws InterruptedException {
+    private ObservedCluster poll() throws InterruptedException {
         Optional<EtcdException> problem = Optional.empty();
         try {
             known = client.members().value();
@@ -149,52 +149,52 @@ final class MemberPoll implements Runnable {
         List<Location> silent = round.locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .toList();
-        List<MemberView> members = new ArrayList<>(FanOut.poll(
+        List<ObservedMember> members = new ArrayList<>(FanOut.poll(
                 executor,
                 round.locations().stream().filter(not(silent::contains)).toList(),
                 this::responding));
-        members.addAll(silentMembers.describe(silent, new ClusterView(members, problem), round));
-        ClusterView view = new ClusterView(members, problem);
-        found.accept(standings(view, round));
+        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, problem), round));
+        ObservedCluster view = new ObservedCluster(members, problem);
+        found.accept(observedStates(view, round));
         return view;
     }
 
     /** Covers the entered addresses, and the discovered addresses of members that the cluster still lists. */
-    private Map<Endpoint, Standing> standings(ClusterView view, Round round) {
-        Map<Endpoint, Standing> standings = new LinkedHashMap<>();
+    private Map<Endpoint, ObservedState> observedStates(ObservedCluster view, Round round) {
+        Map<Endpoint, ObservedState> observedStates = new LinkedHashMap<>();
         Stream.concat(
                         access.endpoints().stream(),
                         round.locations().stream().flatMap(location -> location.address().stream()))
                 .distinct()
-                .limit(MOST_ENDPOINTS)
-                .forEach(address -> standings.put(
+                .limit(MAX_ENDPOINTS)
+                .forEach(address -> observedStates.put(
                         address,
                         round.at(address)
-                                .map(response -> standing(address, response, view))
-                                .orElse(Standing.DOWN)));
-        return standings;
+                                .map(response -> observedState(address, response, view))
+                                .orElse(ObservedState.DOWN)));
+        return observedStates;
     }
 
     /** Several entered addresses may lead to one member, and one may lead to a member that is not listed. */
-    private static Standing standing(Endpoint address, Response response, ClusterView view) {
+    private static ObservedState observedState(Endpoint address, Response response, ObservedCluster view) {
         return view.at(address)
                 .or(() -> view.members().stream()
                         .filter(member -> member.id().equals(response.memberId()))
                         .findFirst())
-                .map(MemberView::standing)
-                .orElseGet(() -> standing(response));
+                .map(ObservedMember::observedState)
+                .orElseGet(() -> observedState(response));
     }
 
-    private MemberView responding(Location location) throws InterruptedException {
+    private ObservedMember responding(Location location) throws InterruptedException {
         Member member = location.member();
         Endpoint address = location.address().orElseThrow();
         Response response = withIndexes(address, location.response().orElseThrow());
         Reply<MemberStats> stats = response.stats();
-        return new MemberView(
+        return new ObservedMember(
                 member.id(),
                 name(member),
                 Optional.of(address.uri()),
-                standing(response),
+                observedState(response),
                 stats.raftTerm(),
                 stats.raftIndex(),
                 stats.etcdIndex(),
@@ -228,13 +228,13 @@ final class MemberPoll implements Runnable {
         return member.isUnstarted() ? member.id() : member.name();
     }
 
-    private static Standing standing(Response response) {
+    private static ObservedState observedState(Response response) {
         MemberStats stats = response.stats().value();
         return switch (stats.role()) {
-            case LEADER -> response.isLeader() ? Standing.LEADER : Standing.LEADERLESS;
-            case FOLLOWER -> stats.leaderId().isPresent() ? Standing.FOLLOWER : Standing.LEADERLESS;
-            case CANDIDATE -> Standing.LEADERLESS;
-            case UNTOLD -> Standing.UNTOLD;
+            case LEADER -> response.isLeader() ? ObservedState.LEADER : ObservedState.LEADERLESS;
+            case FOLLOWER -> stats.leaderId().isPresent() ? ObservedState.FOLLOWER : ObservedState.LEADERLESS;
+            case CANDIDATE -> ObservedState.LEADERLESS;
+            case UNTOLD -> ObservedState.UNTOLD;
         };
     }
 }

@@ -32,13 +32,13 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
 
     private record Probe(Instant at, boolean wasDown, boolean isComplete, Optional<MemberFacts> facts) {}
 
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final RequestListener listener;
     private final Executor executor;
     private final InstantSource clock;
     private final Map<String, Probe> probes = new HashMap<>();
 
-    MemberProbes(ClusterAccess access, RequestListener listener, Executor executor, InstantSource clock) {
+    MemberProbes(ConnectionSettings access, RequestListener listener, Executor executor, InstantSource clock) {
         this.access = access;
         this.listener = listener;
         this.executor = executor;
@@ -46,13 +46,13 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     }
 
     /** Starts the probes that are due, and forgets removed members. Does not block. */
-    synchronized void refresh(ClusterView cluster) {
+    synchronized void refresh(ObservedCluster cluster) {
         if (!cluster.members().isEmpty()) {
             probes.keySet()
-                    .retainAll(cluster.members().stream().map(MemberView::id).toList());
+                    .retainAll(cluster.members().stream().map(ObservedMember::id).toList());
         }
-        for (MemberView member : cluster.members()) {
-            boolean isDown = !member.standing().isUp();
+        for (ObservedMember member : cluster.members()) {
+            boolean isDown = !member.observedState().isUp();
             Probe last = probes.get(member.id());
             if (last == null || isDue(last, isDown)) {
                 probes.put(member.id(), new Probe(clock.instant(), isDown, false, facts(member)));
@@ -69,17 +69,17 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     }
 
     /** Absent until the first probe of this member has ended. */
-    synchronized Optional<MemberFacts> facts(MemberView member) {
+    synchronized Optional<MemberFacts> facts(ObservedMember member) {
         return Optional.ofNullable(probes.get(member.id())).flatMap(Probe::facts);
     }
 
     @Override
-    public OptionalLong cached(MemberView member) {
+    public OptionalLong cached(ObservedMember member) {
         return facts(member).map(MemberFacts::quotaBytes).orElse(OptionalLong.empty());
     }
 
     @Override
-    public OptionalLong read(MemberView member) throws InterruptedException {
+    public OptionalLong read(ObservedMember member) throws InterruptedException {
         if (member.status().isEmpty()) {
             // Without the size of the database the quota is of no use.
             return OptionalLong.empty();
@@ -90,7 +90,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
                 : readQuota(new Endpoint(member.clientUrl().orElseThrow()));
     }
 
-    private void probe(MemberView member) {
+    private void probe(ObservedMember member) {
         try {
             Optional<Endpoint> secure = member.clientUrl()
                     .filter(url -> "https".equals(url.getScheme()) && url.getPort() > 0)
@@ -110,7 +110,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         }
     }
 
-    private synchronized void store(MemberView member, MemberFacts facts, boolean isComplete) {
+    private synchronized void store(ObservedMember member, MemberFacts facts, boolean isComplete) {
         probes.computeIfPresent(
                 member.id(), (_, last) -> new Probe(last.at(), last.wasDown(), isComplete, Optional.of(facts)));
     }

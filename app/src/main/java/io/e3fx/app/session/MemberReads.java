@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.client.v3.V3Client;
@@ -38,7 +38,7 @@ public interface MemberReads {
                     ? v3.readSerializable(key)
                     : ((V2Client) member).get(key.bytes().text()).map(Optional::of);
             return new Replica(reply.value(), reply.etcdIndex().orElse(0));
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
                 return new Replica(
                         Optional.empty(), rejected.error().etcdIndex().orElse(0));

@@ -22,7 +22,7 @@ import java.util.Optional;
 public final class PastKeys {
 
     /** Limits a result to the newest changes; a longer list would be impractical to read. */
-    private static final Subtree.Bounds KEPT = new Subtree.Bounds(10_000, 16L << 20);
+    private static final Subtree.Bounds BOUNDS = new Subtree.Bounds(10_000, 16L << 20);
 
     /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
     public static final int MAX_DELETED_KEYS = 250_000;
@@ -126,7 +126,7 @@ public final class PastKeys {
         void add(K name, Event event) {
             changes.put(name, event);
             bytes += size(event);
-            while (changes.size() > KEPT.maxNodes() || (bytes > KEPT.maxValueBytes() && changes.size() > 1)) {
+            while (changes.size() > BOUNDS.maxNodes() || (bytes > BOUNDS.maxValueBytes() && changes.size() > 1)) {
                 remove(changes.keySet().iterator().next());
                 isCut = true;
             }

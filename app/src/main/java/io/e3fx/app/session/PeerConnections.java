@@ -62,8 +62,8 @@ final class PeerConnections {
             due = Instant.MIN;
         }
         if (query.isPresent() && !clock.instant().isBefore(due)) {
-            Witness asked = query.get().witness();
-            connected = metrics.read(asked.address()).flatMap(text -> connected(text, asked));
+            Witness queried = query.get().witness();
+            connected = metrics.read(queried.address()).flatMap(text -> connected(text, queried));
             due = clock.instant().plus(interval);
             interval = Duration.ofMillis(Math.min(2 * interval.toMillis(), MAX_INTERVAL.toMillis()));
         }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 final class RequestLog implements RequestListener {
 
     /** Longer bodies are omitted: a thousand log entries with a 1 MiB value each would take a gigabyte. */
-    static final int LONGEST_BODY = 256 * 1024;
+    static final int MAX_BODY_LENGTH = 256 * 1024;
 
     private final LoggedRequest.Origin origin;
     private final InstantSource clock;
@@ -60,7 +60,7 @@ final class RequestLog implements RequestListener {
 
     private static LoggedRequest.BodyState state(Exchange exchange) {
         String body = exchange.body().orElse("");
-        if (body.length() > LONGEST_BODY) {
+        if (body.length() > MAX_BODY_LENGTH) {
             return LoggedRequest.BodyState.TOO_LARGE;
         }
         return Secrets.mayHold(exchange.url().getPath()) && body.contains("password")

@@ -14,13 +14,13 @@ import java.util.List;
 public final class RequestRing {
 
     /** About an hour of intensive use. */
-    static final int MOST = 1000;
+    static final int MAX_ACTIONS = 1000;
 
     /** About half a minute of polling a typical cluster. */
-    static final int MOST_POLLS = 300;
+    static final int MAX_POLLS = 300;
 
     /** The total length of all retained bodies; negligible memory on a desktop. */
-    static final long MOST_BODY_CHARACTERS = 8L << 20;
+    static final long MAX_BODY_CHARACTERS = 8L << 20;
 
     private final Deque<LoggedRequest> actions = new ArrayDeque<>();
     private final Deque<LoggedRequest> polls = new ArrayDeque<>();
@@ -36,10 +36,10 @@ public final class RequestRing {
                 bodyCharacters += request.bodyLength();
             }
         }
-        while (polls.size() > MOST_POLLS) {
+        while (polls.size() > MAX_POLLS) {
             polls.removeFirst();
         }
-        while (actions.size() > MOST || bodyCharacters > MOST_BODY_CHARACTERS) {
+        while (actions.size() > MAX_ACTIONS || bodyCharacters > MAX_BODY_CHARACTERS) {
             bodyCharacters -= actions.removeFirst().bodyLength();
         }
     }

@@ -1,6 +1,6 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.ClientException;
@@ -37,9 +37,9 @@ import java.util.stream.Stream;
 public final class Session implements KeyspaceSession, RawRequests {
 
     private static final Duration POLL_CONNECT = Duration.ofMillis(700);
-    private static final Duration POLL_ANSWER = Duration.ofMillis(1500);
+    private static final Duration POLL_RESPONSE = Duration.ofMillis(1500);
 
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final ClusterIdentity cluster;
     private final ConnectionWriteRule writeRule;
     private final ClusterClient client;
@@ -64,20 +64,20 @@ public final class Session implements KeyspaceSession, RawRequests {
      * @param requests receives each request
      */
     public Session(
-            ClusterAccess access,
+            ConnectionSettings access,
             Consumer<? super WatchUpdate> feed,
-            Consumer<? super ClusterView> members,
+            Consumer<? super ObservedCluster> members,
             Consumer<? super LoggedRequest> requests) {
         this(access, feed, members, requests, _ -> {});
     }
 
     /** Creates a session that also reports the state of each endpoint after every member poll. */
     Session(
-            ClusterAccess access,
+            ConnectionSettings access,
             Consumer<? super WatchUpdate> feed,
-            Consumer<? super ClusterView> members,
+            Consumer<? super ObservedCluster> members,
             Consumer<? super LoggedRequest> requests,
-            Consumer<Map<Endpoint, Standing>> standings) {
+            Consumer<Map<Endpoint, ObservedState>> observedStates) {
         Scheduler clock = access.scheduler();
         this.access = access;
         this.cluster = access.newIdentity();
@@ -87,13 +87,13 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.client = Clients.open(access, options.withListener(actions));
         this.pollClient = Clients.open(
                 access,
-                options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
+                options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.anyClusterClient = Clients.open(
                 access,
                 access.anyCluster()
                         .withWriting(writeRule)
-                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER))
+                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
         this.http = client instanceof V2Client same
                 ? same
@@ -104,29 +104,29 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access.endpoints(),
                 access.anyCluster()
                         .withWriting(writeRule)
-                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_ANSWER)),
+                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE)),
                 cluster);
         this.executor = clock.executor("session");
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
         this.keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
         this.probes =
                 new MemberProbes(access, new RequestLog(LoggedRequest.Origin.POLL, clock, requests), executor, clock);
-        Consumer<ClusterView> probing = probes::refresh;
+        Consumer<ObservedCluster> probing = probes::refresh;
         this.poll = new MemberPoll(
                 pollClient,
                 access,
                 watch,
                 TwinCheck.of(anyClusterClient),
-                member -> probes.readMetrics(member, POLL_ANSWER),
+                member -> probes.readMetrics(member, POLL_RESPONSE),
                 executor,
                 clock,
                 probing.andThen(members),
-                standings.andThen(this::use));
+                observedStates.andThen(this::use));
         this.loops = List.of(
                 () -> Polling.supervise(
                         clock, watch, problem -> feed.accept(new WatchUpdate.Stale(problem, clock.instant()))),
                 () -> Polling.supervise(
-                        clock, poll, problem -> members.accept(new ClusterView(List.of(), Optional.of(problem)))));
+                        clock, poll, problem -> members.accept(new ObservedCluster(List.of(), Optional.of(problem)))));
         this.tunnel = access.hold();
     }
 
@@ -175,7 +175,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
-    public ClusterAccess access() {
+    public ConnectionSettings access() {
         return access;
     }
 
@@ -186,10 +186,10 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Response run(RawRequest request) throws EtcdException {
-        long began = access.scheduler().nanoTime();
+        long startedAt = access.scheduler().nanoTime();
         try {
             RawReply reply = send(request);
-            return new Response(reply, access.scheduler().since(began));
+            return new Response(reply, access.scheduler().since(startedAt));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new ClientException(request.isRead() ? Reason.UNREACHABLE : Reason.OUTCOME_UNKNOWN, "interrupted");
@@ -233,8 +233,8 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<ClusterMaintenance> maintenance() {
-        return client instanceof V3Client doing && pollClient instanceof V3Client asking
-                ? Optional.of(new ClusterMaintenance(doing.maintenance(), asking.maintenance(), probes))
+        return client instanceof V3Client actionClient && pollClient instanceof V3Client statusClient
+                ? Optional.of(new ClusterMaintenance(actionClient.maintenance(), statusClient.maintenance(), probes))
                 : Optional.empty();
     }
 
@@ -251,7 +251,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
-    public Optional<MemberFacts> facts(MemberView member) {
+    public Optional<MemberFacts> facts(ObservedMember member) {
         return probes.facts(member);
     }
 
@@ -286,17 +286,17 @@ public final class Session implements KeyspaceSession, RawRequests {
     /**
      * Members that are not connected to the leader return stale data, so they are used only if no member is connected.
      */
-    void use(Map<Endpoint, Standing> standings) {
-        List<Endpoint> inTouch = standings.entrySet().stream()
-                .filter(entry -> entry.getValue().isInTouch())
+    void use(Map<Endpoint, ObservedState> observedStates) {
+        List<Endpoint> connected = observedStates.entrySet().stream()
+                .filter(entry -> entry.getValue().isConnected())
                 .map(Map.Entry::getKey)
                 .toList();
-        List<Endpoint> used = inTouch.isEmpty() ? List.copyOf(standings.keySet()) : inTouch;
+        List<Endpoint> used = connected.isEmpty() ? List.copyOf(observedStates.keySet()) : connected;
         client.useEndpoints(used);
         http.useEndpoints(used);
         pollClient.useEndpoints(used);
-        writeProbe.use(List.copyOf(standings.keySet()));
-        watch.follow(standings);
+        writeProbe.use(List.copyOf(observedStates.keySet()));
+        watch.follow(observedStates);
     }
 
     @Override

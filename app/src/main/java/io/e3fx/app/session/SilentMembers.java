@@ -3,7 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.MemberLocator.Location;
 import io.e3fx.app.session.MemberLocator.Round;
 import io.e3fx.app.session.MemberRoute.Report;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Member;
 import java.time.Instant;
@@ -33,14 +33,14 @@ final class SilentMembers {
     }
 
     /** May block. */
-    List<MemberView> describe(List<Location> silent, ClusterView responding, Round round) throws InterruptedException {
-        Optional<MemberView> witness = responding
+    List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round) throws InterruptedException {
+        Optional<ObservedMember> witness = responding
                 .leader()
                 .or(() -> responding.members().stream()
                         .max(Comparator.comparing(
-                                        (MemberView member) -> member.standing().isInTouch())
+                                        (ObservedMember member) -> member.observedState().isConnected())
                                 .thenComparingLong(member -> member.raftTerm().orElse(0))));
-        Optional<Endpoint> address = witness.flatMap(MemberView::clientUrl).map(Endpoint::new);
+        Optional<Endpoint> address = witness.flatMap(ObservedMember::clientUrl).map(Endpoint::new);
         Optional<String> leaderId = address.flatMap(round::at)
                 .flatMap(response -> response.stats().value().leaderId());
         Optional<Set<String>> connected = peers.of(
@@ -51,16 +51,16 @@ final class SilentMembers {
                         .filter(member -> !member.clientUrls().isEmpty())
                         .map(Member::id)
                         .collect(Collectors.toSet()));
-        boolean isWitnessInTouch =
-                witness.filter(member -> member.standing().isInTouch()).isPresent();
-        List<MemberView> views = silent.stream()
-                .map(location -> view(location, report(location.member(), leaderId, connected), isWitnessInTouch))
+        boolean isWitnessConnected =
+                witness.filter(member -> member.observedState().isConnected()).isPresent();
+        List<ObservedMember> views = silent.stream()
+                .map(location -> view(location, report(location.member(), leaderId, connected), isWitnessConnected))
                 .toList();
         downSince
                 .keySet()
                 .retainAll(views.stream()
-                        .filter(member -> member.standing() == Standing.DOWN)
-                        .map(MemberView::id)
+                        .filter(member -> member.observedState() == ObservedState.DOWN)
+                        .map(ObservedMember::id)
                         .toList());
         return views;
     }
@@ -76,35 +76,35 @@ final class SilentMembers {
         return connected.isPresent() ? Report.CONNECTED : Report.NONE;
     }
 
-    private static Standing standing(Location location, Report report, boolean isWitnessInTouch) {
+    private static ObservedState observedState(Location location, Report report, boolean isWitnessConnected) {
         if (location.member().clientUrls().isEmpty()) {
-            return Standing.UNSTARTED;
+            return ObservedState.UNSTARTED;
         }
         boolean wasProbed = location.address().isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
         boolean isDown = switch (report) {
             case LEADER, CONNECTED -> false;
             // A witness without a leader may be the one that is cut off.
-            case DISCONNECTED -> isWitnessInTouch || wasProbed;
+            case DISCONNECTED -> isWitnessConnected || wasProbed;
             // No response at an address that has never worked is no evidence that the member is down.
             case NONE -> location.address().isPresent();
         };
-        return isDown ? Standing.DOWN : Standing.UNREACHABLE;
+        return isDown ? ObservedState.DOWN : ObservedState.UNREACHABLE;
     }
 
-    private MemberView view(Location location, Report report, boolean isWitnessInTouch) {
+    private ObservedMember view(Location location, Report report, boolean isWitnessConnected) {
         Member member = location.member();
-        Standing standing = standing(location, report, isWitnessInTouch);
+        ObservedState observedState = observedState(location, report, isWitnessConnected);
         OptionalLong none = OptionalLong.empty();
-        return new MemberView(
+        return new ObservedMember(
                 member.id(),
                 MemberPoll.name(member),
                 location.address().map(Endpoint::uri),
-                standing,
+                observedState,
                 none,
                 none,
                 none,
                 Optional.empty(),
-                standing == Standing.DOWN
+                observedState == ObservedState.DOWN
                         ? Optional.of(downSince.computeIfAbsent(member.id(), _ -> clock.instant()))
                         : Optional.empty(),
                 member.isLearner(),

@@ -8,7 +8,7 @@ import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
@@ -28,11 +28,11 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
 
     Outcome run(MaintenanceMembers members) throws EtcdException, IOException, InterruptedException {
         OptionalLong required = clusterRevision();
-        List<MemberView> sources = members.snapshotSources(required.isPresent());
+        List<ObservedMember> sources = members.snapshotSources(required.isPresent());
         Outcome result = new Outcome.Unreachable(members.skipped());
-        for (MemberView member : sources) {
-            if (monitor.isEnded()) {
-                return new Outcome.Ended();
+        for (ObservedMember member : sources) {
+            if (monitor.isCancelled()) {
+                return new Outcome.Cancelled();
             }
             try {
                 if (required.isPresent()) {
@@ -52,11 +52,11 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
     }
 
     /** Absent if the cluster serves no linearizable read, which is when a backup is needed most. */
-    private OptionalLong clusterRevision() throws RefusedException, InterruptedException {
+    private OptionalLong clusterRevision() throws RejectedException, InterruptedException {
         try {
             return maintenance.revision();
         } catch (EtcdException failure) {
-            if (failure instanceof RefusedException rejected && rejected.is(Reason.PERMISSION_DENIED)) {
+            if (failure instanceof RejectedException rejected && rejected.is(Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }
             return OptionalLong.empty();
@@ -64,12 +64,12 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
     }
 
     /** Replaces the file only with a verified snapshot. */
-    private Outcome save(MemberView member, OptionalLong required)
+    private Outcome save(ObservedMember member, OptionalLong required)
             throws EtcdException, IOException, InterruptedException {
         Path unverified = file.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
         try {
             if (!download(member, unverified)) {
-                return new Outcome.Ended();
+                return new Outcome.Cancelled();
             }
             long revision;
             try (SnapshotFile snapshot = SnapshotFile.open(unverified, _ -> {})) {
@@ -86,14 +86,14 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
         } catch (SnapshotException corrupt) {
             return new Outcome.Corrupt(member.name(), String.valueOf(corrupt.getMessage()));
         } catch (ClosedByInterruptException _) {
-            return new Outcome.Ended();
+            return new Outcome.Cancelled();
         } finally {
             Files.deleteIfExists(unverified);
         }
     }
 
     /** Returns false if the download was cancelled. */
-    private boolean download(MemberView member, Path target) throws EtcdException, IOException, InterruptedException {
+    private boolean download(ObservedMember member, Path target) throws EtcdException, IOException, InterruptedException {
         try (AtomicFile partial = AtomicFile.open(target)) {
             OutputStream out = partial.out();
             AtomicLong written = new AtomicLong();
@@ -101,9 +101,9 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
                 out.write(bytes);
                 long size = written.addAndGet(bytes.length);
                 monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
-                return !monitor.isEnded();
+                return !monitor.isCancelled();
             });
-            if (monitor.isEnded()) {
+            if (monitor.isCancelled()) {
                 return false;
             }
             partial.commit();

@@ -25,7 +25,7 @@ public final class SnapshotSession implements KeyspaceSession {
 
     private final SnapshotIndex index;
     private final SnapshotSummary summary;
-    private final ClusterAccess access;
+    private final ConnectionSettings access;
     private final ConnectionWriteRule writeRule;
     private final V3Client client;
     private final KeyAccess keys;
@@ -44,7 +44,7 @@ public final class SnapshotSession implements KeyspaceSession {
                 index.count(all, all, revision),
                 file.hasHash(),
                 file.laterWrites());
-        access = ClusterAccess.of(List.of(V3Client.SNAPSHOT))
+        access = ConnectionSettings.of(List.of(V3Client.SNAPSHOT))
                 .with(ApiVersion.V3)
                 .withSeparator(separator)
                 .in(new Environment(scheduler, Optional.empty()));
@@ -90,7 +90,7 @@ public final class SnapshotSession implements KeyspaceSession {
     }
 
     @Override
-    public ClusterAccess access() {
+    public ConnectionSettings access() {
         return access;
     }
 

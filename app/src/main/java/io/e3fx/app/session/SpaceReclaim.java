@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,30 +18,30 @@ import java.util.Set;
 /** The steps of {@link ClusterMaintenance#reclaim}. */
 record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
 
-    ClusterMaintenance.Outcome run(ClusterView cluster, long revision, List<Defragmented> done)
+    ClusterMaintenance.Outcome run(ObservedCluster cluster, long revision, List<Defragmented> done)
             throws EtcdException, InterruptedException {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
         // Defragmenting blocks a member, which may cost the quorum while another voter is missing.
-        List<MemberView> missing = members.missingVoters();
+        List<ObservedMember> missing = members.missingVoters();
         if (!missing.isEmpty()) {
             return new ClusterMaintenance.Outcome.Unreachable(missing);
         }
         // Compaction is irreversible, and useless to a user who may not defragment.
         maintenance.requireRoot();
-        List<MemberView> voters = members.ready();
-        for (int i = 0; i < voters.size() && !monitor.isEnded(); i++) {
+        List<ObservedMember> voters = members.ready();
+        for (int i = 0; i < voters.size() && !monitor.isCancelled(); i++) {
             monitor.at(voters.get(i).name(), (double) i / voters.size());
             compact(voters.get(i), revision);
             done.add(defragment(maintenance, voters.get(i)));
         }
-        return monitor.isEnded()
-                ? new ClusterMaintenance.Outcome.Ended()
+        return monitor.isCancelled()
+                ? new ClusterMaintenance.Outcome.Cancelled()
                 : disarm(cluster.members().stream()
-                        .filter(member -> member.standing().isInTouch())
+                        .filter(member -> member.observedState().isConnected())
                         .toList());
     }
 
-    static Defragmented defragment(Maintenance maintenance, MemberView member)
+    static Defragmented defragment(Maintenance maintenance, ObservedMember member)
             throws EtcdException, InterruptedException {
         long before = maintenance.status(endpoint(member)).bytes();
         maintenance.defragment(endpoint(member));
@@ -50,20 +50,20 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
     }
 
     /** The first call compacts the cluster; each further one waits until its member has caught up with that. */
-    private void compact(MemberView member, long revision) throws EtcdException, InterruptedException {
+    private void compact(ObservedMember member, long revision) throws EtcdException, InterruptedException {
         try {
             maintenance.compactPhysically(endpoint(member), revision);
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             if (!rejected.is(Reason.COMPACTED)) {
                 throw rejected;
             }
         }
     }
 
-    private ClusterMaintenance.Outcome disarm(List<MemberView> members) throws EtcdException, InterruptedException {
+    private ClusterMaintenance.Outcome disarm(List<ObservedMember> members) throws EtcdException, InterruptedException {
         Set<Alarm> alarms = new LinkedHashSet<>();
         boolean isQuotaKnown = true;
-        for (MemberView member : members) {
+        for (ObservedMember member : members) {
             Maintenance.Status status = maintenance.status(endpoint(member));
             OptionalLong quota = quotas.read(member);
             if (quota.isPresent() && status.bytes() >= quota.getAsLong()) {

@@ -32,7 +32,7 @@ final class TlsProbe {
     private static final String HTTP = "HTTP/";
 
     /** A short wait suffices: a server sends its rejection right after the handshake, and nothing if it accepts. */
-    private static final int REFUSAL_MILLIS = 150;
+    private static final int REJECTION_MILLIS = 150;
 
     private final Optional<SSLContext> context;
     private final Optional<Tunnel> tunnel;
@@ -45,8 +45,8 @@ final class TlsProbe {
      * @param access provides the certificates and the tunnel
      * @param limit the connect and read timeout
      */
-    TlsProbe(ClusterAccess access, Duration limit, InstantSource clock) {
-        this.context = access.tls().map(ClusterAccess.Tls::context);
+    TlsProbe(ConnectionSettings access, Duration limit, InstantSource clock) {
+        this.context = access.tls().map(ConnectionSettings.Tls::context);
         this.tunnel = access.environment().network().map(Tunnel.class::cast).or(access::tunnel);
         this.limit = limit;
         this.clock = clock;
@@ -58,7 +58,7 @@ final class TlsProbe {
         record Trusted(String issuer, Instant notAfter) implements Outcome {}
 
         /** The handshake failed. */
-        record Not(ConnectionFinding finding) implements Outcome {}
+        record Failed(ConnectionFinding finding) implements Outcome {}
     }
 
     /** Performs a handshake with the same settings as the client. */
@@ -70,7 +70,7 @@ final class TlsProbe {
             return new Outcome.Trusted(
                     issuer(certificate), certificate.getNotAfter().toInstant());
         } catch (IOException | GeneralSecurityException failure) {
-            return new Outcome.Not(finding(endpoint, host, failure));
+            return new Outcome.Failed(finding(endpoint, host, failure));
         }
     }
 
@@ -115,7 +115,7 @@ final class TlsProbe {
         if (failure instanceof SocketTimeoutException) {
             return speaksPlain(endpoint)
                     ? new ConnectionFinding.PlainServer(authority)
-                    : new ConnectionFinding.Silent(authority);
+                    : new ConnectionFinding.NoResponse(authority);
         }
         String message = String.valueOf(failure.getMessage());
         if (message.contains("plaintext") || message.contains("Unsupported or unrecognized")) {
@@ -142,8 +142,8 @@ final class TlsProbe {
 
             plain.setSoTimeout(millis);
             plain.getOutputStream().write("HEAD /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            byte[] answer = plain.getInputStream().readNBytes(HTTP.length());
-            return new String(answer, StandardCharsets.US_ASCII).equals(HTTP);
+            byte[] response = plain.getInputStream().readNBytes(HTTP.length());
+            return new String(response, StandardCharsets.US_ASCII).equals(HTTP);
         } catch (IOException _) {
             return false;
         }
@@ -163,7 +163,7 @@ final class TlsProbe {
                 || message.contains("No name matching")
                 || message.contains("doesn't match");
         return isName
-                ? new ConnectionFinding.OtherName(host, names(certificate))
+                ? new ConnectionFinding.HostnameMismatch(host, names(certificate))
                 : new ConnectionFinding.NoTls(message);
     }
 
@@ -183,7 +183,7 @@ final class TlsProbe {
                 socket.startHandshake();
                 if (socket.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
                     if (checksName) {
-                        waitForRefusal(socket);
+                        waitForRejection(socket);
                     }
                     return certificate;
                 }
@@ -193,8 +193,8 @@ final class TlsProbe {
     }
 
     /** In TLS 1.3, the server rejects a missing or invalid client certificate only after the handshake. */
-    private static void waitForRefusal(SSLSocket socket) throws IOException {
-        socket.setSoTimeout(REFUSAL_MILLIS);
+    private static void waitForRejection(SSLSocket socket) throws IOException {
+        socket.setSoTimeout(REJECTION_MILLIS);
         socket.getOutputStream().flush();
         try {
             int _ = socket.getInputStream().read();

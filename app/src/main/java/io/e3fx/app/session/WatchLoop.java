@@ -1,6 +1,6 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.ClusterClient;
 import io.e3fx.launcher.client.ClusterIdentity;
@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.RolledBackException;
 import io.e3fx.launcher.client.Scheduler;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchLoop implements Runnable, AutoCloseable {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
 
     private final ClusterClient client;
     private final Key directory;
@@ -71,7 +71,7 @@ final class WatchLoop implements Runnable, AutoCloseable {
     @Override
     public void run() {
         Duration pause = FIRST_PAUSE;
-        Optional<Reason> told = Optional.empty();
+        Optional<Reason> reported = Optional.empty();
         try {
             while (!closed) {
                 wasOpen = false;
@@ -84,9 +84,9 @@ final class WatchLoop implements Runnable, AutoCloseable {
                 isSuspended = problem.mayNeedLogin();
                 pause = wasOpen ? FIRST_PAUSE : longer(pause);
                 Optional<Reason> kind = Optional.of(problem.reason());
-                if (wasOpen || isSuspended || !told.equals(kind)) {
+                if (wasOpen || isSuspended || !reported.equals(kind)) {
                     sink.accept(new WatchUpdate.Stale(problem, clock.instant()));
-                    told = kind.filter(_ -> !isSuspended);
+                    reported = kind.filter(_ -> !isSuspended);
                 }
                 if (problem.is(Reason.ROLLED_BACK)) {
                     return;
@@ -125,20 +125,20 @@ final class WatchLoop implements Runnable, AutoCloseable {
     /**
      * Closes the watch if its member has lost contact with the leader, because its data is then stale.
      *
-     * @param standings the state of the member at each usable endpoint
+     * @param observedStates the state of the member at each usable endpoint
      */
-    void follow(Map<Endpoint, Standing> standings) {
-        isLeaderless = standings.containsValue(Standing.LEADERLESS);
+    void follow(Map<Endpoint, ObservedState> observedStates) {
+        isLeaderless = observedStates.containsValue(ObservedState.LEADERLESS);
         WatchStream stream = current;
         if (stream == null) {
             return;
         }
         Endpoint endpoint = stream.start().endpoint();
-        Standing standing = standings.getOrDefault(endpoint, Standing.FOLLOWER);
-        if (!standing.isInTouch()) {
-            String details = endpoint + ": " + standing;
+        ObservedState observedState = observedStates.getOrDefault(endpoint, ObservedState.FOLLOWER);
+        if (!observedState.isConnected()) {
+            String details = endpoint + ": " + observedState;
             reasonToLeave = Optional.of(new ClientException(
-                    standing == Standing.LEADERLESS ? Reason.NO_QUORUM : Reason.UNREACHABLE, details));
+                    observedState == ObservedState.LEADERLESS ? Reason.NO_QUORUM : Reason.UNREACHABLE, details));
             stream.close();
         }
     }
@@ -197,9 +197,9 @@ final class WatchLoop implements Runnable, AutoCloseable {
         long newestIndex = confirmed.etcdIndex().orElse(0);
         try {
             return read(member.follow(directory, nextIndex), newestIndex);
-        } catch (RefusedException refused) {
-            if (nextIndex == 0 || !refused.is(Reason.COMPACTED)) {
-                throw refused;
+        } catch (RejectedException rejected) {
+            if (nextIndex == 0 || !rejected.is(Reason.COMPACTED)) {
+                throw rejected;
             }
             nextIndex = 0;
             return read(member.follow(directory, nextIndex), newestIndex);
@@ -212,16 +212,16 @@ final class WatchLoop implements Runnable, AutoCloseable {
             current = stream;
             wasOpen = true;
             Endpoint endpoint = stream.start().endpoint();
-            long began = stream.start().etcdIndex().orElse(0);
+            long startedAt = stream.start().etcdIndex().orElse(0);
             if (nextIndex == 0 || wasDown) {
-                sink.accept(new WatchUpdate.Reload(began));
+                sink.accept(new WatchUpdate.Reload(startedAt));
             }
             wasDown = false;
-            if (nextIndex != 0 && began < newestIndex) {
+            if (nextIndex != 0 && startedAt < newestIndex) {
                 sink.accept(new WatchUpdate.CatchingUp(endpoint));
             }
-            if (stream.catchUp(newestIndex, this::tell)) {
-                nextIndex = Math.max(nextIndex, Math.max(began, newestIndex) + 1);
+            if (stream.catchUp(newestIndex, this::publish)) {
+                nextIndex = Math.max(nextIndex, Math.max(startedAt, newestIndex) + 1);
                 sink.accept(new WatchUpdate.Live(endpoint, nextIndex - 1));
                 setCaughtUp(stream);
                 try {
@@ -237,11 +237,11 @@ final class WatchLoop implements Runnable, AutoCloseable {
 
     private void deliver(WatchStream stream) throws EtcdException, InterruptedException {
         for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
-            tell(event.get());
+            publish(event.get());
         }
     }
 
-    private void tell(Event event) {
+    private void publish(Event event) {
         cluster.committed(event.node().modRevision());
         nextIndex = event.node().modRevision() + 1;
         sink.accept(new WatchUpdate.Changed(event));
@@ -249,6 +249,6 @@ final class WatchLoop implements Runnable, AutoCloseable {
 
     private static Duration longer(Duration pause) {
         Duration doubled = pause.multipliedBy(2);
-        return doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
+        return doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
     }
 }

@@ -47,7 +47,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 cluster.editor(),
                 commands,
                 context.values(),
-                context.sentences(),
+                context.failureMessages(),
                 new WindowChanges(cluster.changes(), context.texts()));
         directory = new DirectoryView(cluster.keys(), commands, columns, context.texts(), context.clock());
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
@@ -72,7 +72,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     /** Disables the commands that the user's roles rule out, and shows the reason. */
     void showDenied(Set<AppCommand> denied, Optional<String> reason) {
         directory.setDenied(denied.contains(AppCommand.NEW_KEY), denied.contains(AppCommand.DELETE));
-        reason.ifPresentOrElse(text -> denial.say(Banner.Tone.INFO, text, ""), denial::hide);
+        reason.ifPresentOrElse(text -> denial.display(Banner.Tone.INFO, text, ""), denial::hide);
     }
 
     /** Toggles between the value and the diff of its draft. */

@@ -16,7 +16,7 @@ final class ClusterIdentification {
 
     private final ClusterViewModel cluster;
     private final List<Consumer<String>> listeners;
-    private boolean isMade;
+    private boolean isIdentified;
 
     private ClusterIdentification(ClusterViewModel cluster, List<Consumer<String>> listeners) {
         this.cluster = cluster;
@@ -24,43 +24,43 @@ final class ClusterIdentification {
     }
 
     /** Restores a page's saved drafts, marks and tabs, and keeps saving them until unsubscribed. */
-    static Subscription bringBack(Page page, ClusterViewModel cluster, SettingsStore memory) {
+    static Subscription restore(Page page, ClusterViewModel cluster, SettingsStore settingsStore) {
         RestoredDrafts drafts = new RestoredDrafts(page);
         RestoredTabs keys = new RestoredTabs(
                 cluster.tabs(),
                 cluster.access(),
                 page.context().background(),
                 cluster.keys().top());
-        ClusterIdentification contact = new ClusterIdentification(
+        ClusterIdentification identification = new ClusterIdentification(
                 cluster,
                 List.of(
                         drafts::open,
-                        id -> openMarks(id, cluster, memory),
-                        id -> keys.open(memory.tabs(id), now -> memory.rememberTabs(id, now))));
+                        id -> openMarks(id, cluster, settingsStore),
+                        id -> keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now))));
         return cluster.statusProperty()
-                .subscribe(contact::changed)
+                .subscribe(identification::changed)
                 .and(keys::close)
                 .and(drafts::close);
     }
 
-    private static void openMarks(String id, ClusterViewModel cluster, SettingsStore memory) {
+    private static void openMarks(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
         cluster.bookmarks()
                 .open(
-                        memory.marks(id).bookmarks(),
-                        now -> memory.rememberMarks(
+                        settingsStore.marks(id).bookmarks(),
+                        now -> settingsStore.rememberMarks(
                                 id,
-                                new KnownClusters.Marks(now, memory.marks(id).watched())));
+                                new KnownClusters.Marks(now, settingsStore.marks(id).watched())));
         cluster.watched()
                 .open(
-                        memory.marks(id).watched(),
-                        now -> memory.rememberMarks(
-                                id, new KnownClusters.Marks(memory.marks(id).bookmarks(), now)));
+                        settingsStore.marks(id).watched(),
+                        now -> settingsStore.rememberMarks(
+                                id, new KnownClusters.Marks(settingsStore.marks(id).bookmarks(), now)));
     }
 
     private void changed(ConnectionStatus status) {
-        if (!isMade && status.isConnected()) {
+        if (!isIdentified && status.isConnected()) {
             cluster.session().clusterId().ifPresent(id -> {
-                isMade = true;
+                isIdentified = true;
                 listeners.forEach(listener -> listener.accept(id));
             });
         }

@@ -5,7 +5,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.SnapshotSession;
@@ -33,7 +33,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     private static final int NOT_FOUND = 404;
 
     private final MemberActions actions;
-    private final SettingsStore memory;
+    private final SettingsStore settingsStore;
     private final PageContext context;
     private final PagesHost host;
     private final Keyspaces keyspaces;
@@ -46,25 +46,25 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
 
     /** Connects, and shows the keyspace of the connection's API. */
     ClusterPages(
-            ClusterAccess access, MemberActions actions, SettingsStore memory, PageContext context, PagesHost host) {
-        this(access, Optional.empty(), actions, memory, context, host);
+            ConnectionSettings access, MemberActions actions, SettingsStore settingsStore, PageContext context, PagesHost host) {
+        this(access, Optional.empty(), actions, settingsStore, context, host);
     }
 
     /** Shows a snapshot, and closes it with the page. */
-    ClusterPages(SnapshotSession snapshot, SettingsStore memory, PageContext context, PagesHost host) {
-        this(snapshot.access(), Optional.of(snapshot), MemberActions.none(), memory, context, host);
+    ClusterPages(SnapshotSession snapshot, SettingsStore settingsStore, PageContext context, PagesHost host) {
+        this(snapshot.access(), Optional.of(snapshot), MemberActions.none(), settingsStore, context, host);
     }
 
     private ClusterPages(
-            ClusterAccess access,
+            ConnectionSettings access,
             Optional<SnapshotSession> snapshot,
             MemberActions actions,
-            SettingsStore memory,
+            SettingsStore settingsStore,
             PageContext context,
             PagesHost host) {
         this.snapshot = snapshot;
         this.actions = actions;
-        this.memory = memory;
+        this.settingsStore = settingsStore;
         this.context = context;
         this.host = host;
         this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
@@ -82,7 +82,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     }
 
     /** The connection of the page that is shown. */
-    ClusterAccess access() {
+    ConnectionSettings access() {
         return access(shown());
     }
 
@@ -116,7 +116,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
     }
 
     /** Replaces the shown page by one with this connection. The other page stays, since each API has its own users. */
-    void renew(ClusterAccess access) {
+    void renew(ConnectionSettings access) {
         Workspace old = shown();
         pages.remove(access(old).api());
         old.close();
@@ -132,7 +132,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         pages.values().forEach(Workspace::close);
     }
 
-    private Workspace open(ClusterAccess access) {
+    private Workspace open(ConnectionSettings access) {
         PageContext ofApi = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
         PageContext own = snapshot.isPresent() ? ofApi.variant("snapshot") : ofApi;
         ClusterViewModel cluster = new ClusterViewModel(
@@ -140,7 +140,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
                 actions,
                 timeline,
                 own);
-        Workspace page = new Workspace(cluster, counts, memory, own, host);
+        Workspace page = new Workspace(cluster, counts, settingsStore, own, host);
         pages.put(access.api(), page);
         cluster.statusProperty()
                 .map(ConnectionStatus::problem)
@@ -156,7 +156,7 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
         counts.set(now);
         ApiVersion other = access().api().other();
         boolean isWatched = keyspaces.clusterId(other).stream()
-                .anyMatch(id -> !memory.marks(id).watched().isEmpty());
+                .anyMatch(id -> !settingsStore.marks(id).watched().isEmpty());
         if (isWatched && now.of(other).isPresent() && !pages.containsKey(other)) {
             var _ = open(access().with(other));
         }
@@ -170,11 +170,11 @@ final class ClusterPages extends BorderPane implements AutoCloseable {
                 && notEtcd.httpStatus() == NOT_FOUND;
         if (!isClosed && isDisabled && pages.keySet().equals(Set.of(ApiVersion.V2))) {
             renew(access().with(ApiVersion.V3));
-            memory.rememberKeyspace(access());
+            settingsStore.rememberKeyspace(access());
         }
     }
 
-    private static ClusterAccess access(Workspace page) {
+    private static ConnectionSettings access(Workspace page) {
         return page.cluster().session().access();
     }
 }

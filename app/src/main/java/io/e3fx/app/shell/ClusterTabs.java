@@ -4,7 +4,7 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -119,7 +119,7 @@ final class ClusterTabs implements AutoCloseable {
      *
      * @param connection reopens the tab on the next launch, if present
      */
-    void open(String title, ClusterAccess access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
+    void open(String title, ConnectionSettings access, Supplier<ClusterPages> pages, Optional<Connection> connection) {
         Optional<Tab> open =
                 pane.getTabs().stream().filter(tab -> isFor(tab, access)).findFirst();
         Tab tab = open.orElseGet(() -> new Tab(title));
@@ -163,12 +163,12 @@ final class ClusterTabs implements AutoCloseable {
      *
      * @return false if there is no such tab
      */
-    boolean showAgain(String title, ClusterAccess access, Function<ClusterAccess, ClusterPages> pages) {
+    boolean reopen(String title, ConnectionSettings access, Function<ConnectionSettings, ClusterPages> pages) {
         Optional<Tab> open = find(title);
         open.ifPresent(tab -> {
             ClusterPages old = pages(tab).orElseThrow();
             ConnectionStatus now = old.shown().cluster().statusProperty().get();
-            boolean isHere = isFor(tab, access) && !now.isOfOtherCluster();
+            boolean isHere = isFor(tab, access) && !now.isDifferentCluster();
             if (!isHere && !now.isConnected()) {
                 old.close();
                 tab.setUserData(new Place(access.identity(), Optional.empty()));
@@ -215,7 +215,7 @@ final class ClusterTabs implements AutoCloseable {
                 .findFirst();
     }
 
-    private static boolean isFor(Tab tab, ClusterAccess access) {
+    private static boolean isFor(Tab tab, ConnectionSettings access) {
         return tab.getUserData() instanceof Place place && place.key().equals(access.identity());
     }
 

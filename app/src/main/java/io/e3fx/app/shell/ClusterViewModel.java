@@ -20,11 +20,11 @@ import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.requests.RequestsViewModel;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.LoggedRequest;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.app.session.Trait;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.app.tabs.KeyTabsViewModel;
@@ -44,7 +44,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
  * An open cluster: its session and the view-models that track it. Other features subscribe to watch updates with {@link
- * #onFeeds}. Confined to the FX thread.
+ * #onWatchUpdates}. Confined to the FX thread.
  */
 public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
@@ -85,8 +85,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         members = new MembersViewModel(memberActions);
         requests = new RequestsViewModel(this::memberName);
         FxMailbox mailbox = context.background().mailbox();
-        FxBatch<WatchUpdate> updates = FxBatch.calm(mailbox, this::acceptFeeds);
-        FxBatch<ClusterView> views = new FxBatch<>(mailbox, members::accept);
+        FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, this::acceptWatchUpdates);
+        FxBatch<ObservedCluster> views = new FxBatch<>(mailbox, members::accept);
         FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
         session = opener.open(updates::add, views::add, sent::add);
         background = context.background();
@@ -109,13 +109,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 session.has(Trait.HIDDEN_KEYS),
                 access(),
                 context.background(),
-                context.sentences());
+                context.failureMessages());
         editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
-        onFeeds(editor::accept);
+        onWatchUpdates(editor::accept);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
         subscriptions.add(members.clusterProperty()
-                .map(cluster -> cluster.leader().map(MemberView::raftTerm))
+                .map(cluster -> cluster.leader().map(ObservedMember::raftTerm))
                 .subscribe((_, _) -> keys.leaderChanged()));
         subscriptions.add(keys.freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
     }
@@ -223,7 +223,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
-    public void onFeeds(Consumer<? super List<WatchUpdate>> listener) {
+    public void onWatchUpdates(Consumer<? super List<WatchUpdate>> listener) {
         listeners.add(listener);
     }
 
@@ -251,7 +251,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return members.clusterProperty()
                 .get()
                 .at(endpoint)
-                .map(MemberView::name)
+                .map(ObservedMember::name)
                 .orElse(endpoint.authority());
     }
 
@@ -259,7 +259,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         guardState.set(guard.state());
     }
 
-    private void acceptFeeds(List<WatchUpdate> updates) {
+    private void acceptWatchUpdates(List<WatchUpdate> updates) {
         keys.accept(updates);
         listeners.forEach(listener -> listener.accept(updates));
         for (WatchUpdate update : updates) {

@@ -114,7 +114,7 @@ final class CommandPalette extends VBox {
         list.getItems().setAll(PaletteEntry.matching(commands, typed));
         lookup.cancel();
         searched.filter(_ -> !typed.isBlank()).ifPresent(shown -> findKeys(shown, typed));
-        choose(0);
+        select(0);
     }
 
     /** A typed path can be opened at once; matching keys follow below, so that the selection does not move. */
@@ -134,7 +134,7 @@ final class CommandPalette extends VBox {
             paths.stream()
                     .filter(path -> !isPath || !path.equals(typed))
                     .forEach(path -> list.getItems().add(keyEntry(shown, path, "palette.key")));
-            choose(list.getSelectionModel().getSelectedIndex());
+            select(list.getSelectionModel().getSelectedIndex());
         });
     }
 
@@ -143,12 +143,12 @@ final class CommandPalette extends VBox {
     }
 
     private void press(KeyEvent press) {
-        int chosen = list.getSelectionModel().getSelectedIndex();
+        int selected = list.getSelectionModel().getSelectedIndex();
         switch (press.getCode()) {
-            case DOWN -> choose(chosen + 1);
-            case UP -> choose(chosen - 1);
-            case PAGE_DOWN -> choose(chosen + PAGE);
-            case PAGE_UP -> choose(chosen - PAGE);
+            case DOWN -> select(selected + 1);
+            case UP -> select(selected - 1);
+            case PAGE_DOWN -> select(selected + PAGE);
+            case PAGE_UP -> select(selected - PAGE);
             case ENTER -> run(list.getSelectionModel().getSelectedItem());
             case ESCAPE -> close();
             default -> {
@@ -158,11 +158,11 @@ final class CommandPalette extends VBox {
         press.consume();
     }
 
-    private void choose(int line) {
+    private void select(int line) {
         if (!list.getItems().isEmpty()) {
-            int chosen = Math.clamp(line, 0, list.getItems().size() - 1);
-            list.getSelectionModel().select(chosen);
-            list.scrollTo(Math.max(0, chosen - PAGE / 2));
+            int selected = Math.clamp(line, 0, list.getItems().size() - 1);
+            list.getSelectionModel().select(selected);
+            list.scrollTo(Math.max(0, selected - PAGE / 2));
         }
     }
 

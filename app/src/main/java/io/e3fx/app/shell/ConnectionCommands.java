@@ -11,10 +11,10 @@ import io.e3fx.app.connect.SshPromptDialog;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.ApiSearch;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.app.ssh.SshTunnels;
-import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.io.File;
 import java.io.IOException;
@@ -30,9 +30,9 @@ import javafx.stage.FileChooser;
 final class ConnectionCommands implements WelcomePage.Connecting {
 
     private final PageHost host;
-    private final SettingsStore memory;
+    private final SettingsStore settingsStore;
     private final PageContext context;
-    private final BiConsumer<ClusterAccess, Connection> show;
+    private final BiConsumer<ConnectionSettings, Connection> show;
     private final SshTunnels tunnels;
     private final KeychainPasswords passwords = new KeychainPasswords();
 
@@ -42,9 +42,9 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * @param show opens a cluster in a tab
      */
     ConnectionCommands(
-            PageHost host, SettingsStore memory, PageContext context, BiConsumer<ClusterAccess, Connection> show) {
+            PageHost host, SettingsStore settingsStore, PageContext context, BiConsumer<ConnectionSettings, Connection> show) {
         this.host = host;
-        this.memory = memory;
+        this.settingsStore = settingsStore;
         this.context = context;
         this.show = show;
         this.tunnels = new SshTunnels(
@@ -56,13 +56,13 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         tunnels.close();
     }
 
-    void open(ClusterAccess access) {
+    void open(ConnectionSettings access) {
         show.accept(access, Connection.of(ConnectForm.of("")));
     }
 
     @Override
-    public void openNew(ClusterAccess access) {
-        open(access.withSeparator(memory.separator()));
+    public void openNew(ConnectionSettings access) {
+        open(access.withSeparator(settingsStore.separator()));
     }
 
     @Override
@@ -71,8 +71,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     @Override
-    public void ask(String addresses) {
-        dialog(Optional.empty()).showAll(newConnection(addresses));
+    public void showOptions(String addresses) {
+        dialog(Optional.empty()).showExpanded(newConnection(addresses));
     }
 
     @Override
@@ -89,11 +89,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
-    void openAgain(List<Connection> pages) {
+    void reopen(List<Connection> pages) {
         if (pages.isEmpty()) {
             return;
         }
-        Runnable next = () -> openAgain(pages.subList(1, pages.size()));
+        Runnable next = () -> reopen(pages.subList(1, pages.size()));
         fill(
                 pages.getFirst(),
                 filled -> filled.ifPresentOrElse(
@@ -106,72 +106,72 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void edit(Connection connection) {
-        dialog(nameOf(connection)).showAll(connection);
+        dialog(nameOf(connection)).showExpanded(connection);
     }
 
     @Override
     public void duplicate(Connection connection) {
         List<Connection> all = all();
         Connection other = connection.named(Connections.freeName(all, connection.name()));
-        keep(Optional.empty(), other);
+        store(Optional.empty(), other);
         edit(other);
     }
 
     @Override
     public void delete(Connection connection) {
         List<Connection> before = all();
-        memory.connectionsProperty()
+        settingsStore.connectionsProperty()
                 .set(before.stream().filter(each -> !each.equals(connection)).toList());
         host.offer(
                 text("connection.deleted", connection.name()),
                 text("changes.undo"),
-                () -> memory.connectionsProperty().set(Connections.with(all(), Optional.empty(), connection)));
+                () -> settingsStore.connectionsProperty().set(Connections.with(all(), Optional.empty(), connection)));
     }
 
     @Override
-    public void takeFile() {
-        File chosen = chooser("connections.takeFile").showOpenDialog(host.window());
-        if (chosen != null) {
-            take(chosen.toPath());
+    public void importFile() {
+        File selected = chooser("connections.takeFile").showOpenDialog(host.window());
+        if (selected != null) {
+            importFrom(selected.toPath());
         }
     }
 
     @Override
-    public void giveFile() {
+    public void exportFile() {
         FileChooser chooser = chooser("connections.giveFile");
         chooser.setInitialFileName("connections.json");
-        File chosen = chooser.showSaveDialog(host.window());
-        if (chosen != null) {
-            give(chosen.toPath());
+        File selected = chooser.showSaveDialog(host.window());
+        if (selected != null) {
+            exportTo(selected.toPath());
         }
     }
 
     /** Imports the connections in the file, keeping the existing ones. */
-    void take(Path file) {
+    void importFrom(Path file) {
         context.background()
                 .run(
                         () -> {
                             try {
-                                return new Taken(ConnectionsJson.parse(UserFiles.text(file)), "");
-                            } catch (UnfitFileException unfit) {
-                                return new Taken(List.of(), text("file.fault." + unfit.fault(), unfit.facts()));
+                                return new Imported(ConnectionsJson.parse(UserFiles.text(file)), "");
+                            } catch (InvalidFileException invalidFile) {
+                                return new Imported(List.of(), text("file.fault." + invalidFile.fault(), invalidFile.arguments()));
                             }
                         },
-                        taken -> {
-                            if (taken.problem().isEmpty()) {
-                                memory.connectionsProperty().set(Connections.join(all(), taken.connections()));
+                        imported -> {
+                            if (imported.problem().isEmpty()) {
+                                settingsStore.connectionsProperty().set(Connections.join(all(), imported.connections()));
                                 host.toast(text(
-                                        "connections.taken", taken.connections().size()));
+                                        "connections.taken", imported.connections().size()));
                             } else {
-                                host.warn(text("connections.notTaken", file, taken.problem()));
+                                host.warn(text("connections.notTaken", file, imported.problem()));
                             }
                         });
     }
 
-    private record Taken(List<Connection> connections, String problem) {}
+    private record Imported(List<Connection> connections, String problem) {}
 
     /** Exports all connections to the file, without passwords. */
-    void give(Path file) {
+    void exportTo(Path file) {
         String json = ConnectionsJson.render(all());
         context.background()
                 .run(
@@ -213,7 +213,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     /** Connects and finds the API to show. Returns what to do next on the FX thread. */
     private Runnable search(Connection connection) throws InterruptedException {
         Runnable check = () -> dialog(nameOf(connection)).showAndCheck(connection);
-        ClusterAccess access = access(connection).orElse(null);
+        ConnectionSettings access = access(connection).orElse(null);
         if (access == null) {
             return check;
         }
@@ -235,11 +235,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Returns empty if the connection is invalid, for example because its TLS files are unreadable. */
-    private Optional<ClusterAccess> access(Connection connection) {
+    private Optional<ConnectionSettings> access(Connection connection) {
         try {
-            ClusterAccess access = connection.form().access(tunnels).in(context.environment());
+            ConnectionSettings access = connection.form().access(tunnels).in(context.environment());
             return Optional.of(connection.api().map(access::with).orElse(access));
-        } catch (ConnectForm.WrongException _) {
+        } catch (ConnectForm.InvalidFieldException _) {
             return Optional.empty();
         }
     }
@@ -252,7 +252,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     private Connection newConnection(String addresses) {
-        return Connection.of(ConnectForm.of(addresses, memory.separator()));
+        return Connection.of(ConnectForm.of(addresses, settingsStore.separator()));
     }
 
     private ConnectDialog dialog(Optional<String> oldName) {
@@ -262,31 +262,31 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 context.environment(),
                 tunnels,
                 context.texts(),
-                context.sentences(),
+                context.failureMessages(),
                 new ConnectDialog.Actions() {
                     @Override
-                    public void open(ClusterAccess access, Connection connection) {
+                    public void open(ConnectionSettings access, Connection connection) {
                         if (!connection.name().isEmpty()) {
-                            keep(oldName, connection);
+                            store(oldName, connection);
                         }
                         show.accept(access, connection);
                     }
 
                     @Override
                     public void save(Connection connection) {
-                        keep(oldName, connection);
+                        store(oldName, connection);
                         host.toast(text("connection.saved", connection.name()));
                     }
                 });
-        dialog.offer(all(), chosen -> context.background().run(() -> withKeychain(chosen), dialog::fill));
+        dialog.offer(all(), selected -> context.background().run(() -> withKeychain(selected), dialog::fill));
         return dialog;
     }
 
-    private void keep(Optional<String> oldName, Connection connection) {
-        memory.connectionsProperty().set(Connections.with(all(), oldName, connection.withoutPasswords()));
+    private void store(Optional<String> oldName, Connection connection) {
+        settingsStore.connectionsProperty().set(Connections.with(all(), oldName, connection.withoutPasswords()));
         if (connection.secrets() == Connection.Secrets.KEYCHAIN && !connection.equals(connection.withoutPasswords())) {
-            context.background().run(() -> passwords.keep(connection.form()), isKept -> {
-                if (!isKept) {
+            context.background().run(() -> passwords.store(connection.form()), isStored -> {
+                if (!isStored) {
                     host.warn(text("connection.noKeychain"));
                 }
             });
@@ -298,7 +298,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     private List<Connection> all() {
-        return memory.connectionsProperty().get();
+        return settingsStore.connectionsProperty().get();
     }
 
     private FileChooser chooser(String title) {

@@ -18,7 +18,7 @@ final class FirstSteps {
     private static final String KEY = "hello";
 
     /** etcdctl's default endpoint. */
-    private static final String USUAL_AUTHORITY = "127.0.0.1:2379";
+    private static final String DEFAULT_AUTHORITY = "127.0.0.1:2379";
 
     private FirstSteps() {}
 
@@ -30,7 +30,7 @@ final class FirstSteps {
     }
 
     private static List<String> v3(Endpoint member) {
-        String etcdctl = member.authority().equals(USUAL_AUTHORITY)
+        String etcdctl = member.authority().equals(DEFAULT_AUTHORITY)
                 ? "etcdctl "
                 : "etcdctl --endpoints " + member.authority() + " ";
         String key = Base64.getEncoder().encodeToString(KEY.getBytes(StandardCharsets.UTF_8));

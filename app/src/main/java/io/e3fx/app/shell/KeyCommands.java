@@ -14,7 +14,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.search.GoToDialog;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Trait;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.launcher.client.Bytes;
@@ -61,14 +61,14 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     void register(CommandTable table) {
         history.register(table);
         new CopyCommands(page).register(table);
-        table.on(AppCommand.NEW_KEY, () -> newKey(cluster.chosenDirectory()))
-                .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.chosenDirectory()))
-                .on(AppCommand.DELETE, operations::deleteChosen)
+        table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
+                .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
+                .on(AppCommand.DELETE, operations::deleteSelected)
                 .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.GO_TO, () -> new GoToDialog(page, bookmarks, access, this::find).show())
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
         if (hasDirectories()) {
-            table.on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.chosenDirectory()));
+            table.on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.selectedDirectory()));
         }
     }
 
@@ -99,7 +99,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     @Override
     public void delete(Key directory) {
-        operations.deleteChosen();
+        operations.deleteSelected();
     }
 
     @Override
@@ -108,12 +108,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     @Override
-    public boolean keepsHistory() {
-        return history.isKept();
+    public boolean hasHistory() {
+        return history.isAvailable();
     }
 
     @Override
-    public void bringBack(Key path) {
+    public void restore(Key path) {
         history.showDeleted(path);
     }
 
@@ -130,7 +130,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     /** Writes the sample keys, in their own directories. */
     private void loadSamples() {
         if (page.safeguard().mayWrite()) {
-            page.safeguard().sure(page.text("menu.loadSamples"), this::writeSamples);
+            page.safeguard().confirmIfProduction(page.text("menu.loadSamples"), this::writeSamples);
         }
     }
 
@@ -143,7 +143,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     /** Opens the key that was typed. If there is none, it opens one that differs only in quotes or in a leading slash. */
     void find(String typed) {
-        ClusterAccess connection = cluster.session().access();
+        ConnectionSettings connection = cluster.session().access();
         Key parsed = connection.path(typed);
         if (parsed.isRoot()) {
             open(parsed);

@@ -54,12 +54,12 @@ final class KeyspaceSwitch extends HBox {
             button.setText(count.map(known -> texts.get("keyspace.button." + known.precision(), api, number(known)))
                     .orElse(api.toString()));
             button.setAccessibleText(
-                    count.map(known -> sentence(known, api, texts)).orElseGet(() -> texts.get("keyspace.name", api)));
+                    count.map(known -> message(known, api, texts)).orElseGet(() -> texts.get("keyspace.name", api)));
         });
     }
 
     /** Describes a key count, for example "3 keys in v2". */
-    static String sentence(KeyCount count, ApiVersion api, Texts texts) {
+    static String message(KeyCount count, ApiVersion api, Texts texts) {
         return texts.get("keyspace.count." + count.precision(), count.keys(), api);
     }
 

@@ -50,12 +50,12 @@ public record KnownClusters(
      * More clusters than a user is likely to return to. Beyond that, the tabs of the least recently used one are
      * dropped.
      */
-    static final int MOST_CLUSTERS = 20;
+    static final int MAX_CLUSTERS = 20;
 
-    private static final int MOST_RECENT = 6;
+    private static final int MAX_RECENT = 6;
 
     /** Marks are more valuable than recent addresses, so many more are kept. */
-    private static final int MOST_MARKS = 200;
+    private static final int MAX_MARKS = 200;
 
     public KnownClusters {
         connections = connections.stream().map(Connection::withoutPasswords).toList();
@@ -71,8 +71,8 @@ public record KnownClusters(
         return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of(), List.of());
     }
 
-    KnownClusters with(List<Connection> kept) {
-        return new KnownClusters(kept, open, recent, tabs, production, marks, leftOnV2);
+    KnownClusters with(List<Connection> saved) {
+        return new KnownClusters(saved, open, recent, tabs, production, marks, leftOnV2);
     }
 
     KnownClusters withOpen(List<Connection> pages) {
@@ -84,7 +84,7 @@ public record KnownClusters(
         List<String> next = Stream.concat(Stream.of(address), leftOnV2.stream())
                 .filter(each -> api == ApiVersion.V2 || !each.equals(address))
                 .distinct()
-                .limit(MOST_CLUSTERS)
+                .limit(MAX_CLUSTERS)
                 .toList();
         return new KnownClusters(connections, open, recent, tabs, production, marks, next);
     }
@@ -97,7 +97,7 @@ public record KnownClusters(
         return new KnownClusters(
                 connections,
                 open,
-                next.subList(0, Math.min(next.size(), MOST_RECENT)),
+                next.subList(0, Math.min(next.size(), MAX_RECENT)),
                 tabs,
                 production,
                 marks,
@@ -111,7 +111,7 @@ public record KnownClusters(
             next.put(clusterId, keys);
         }
         for (Map.Entry<String, OpenTabs> other : tabs.entrySet()) {
-            if (next.size() < MOST_CLUSTERS && !other.getKey().equals(clusterId)) {
+            if (next.size() < MAX_CLUSTERS && !other.getKey().equals(clusterId)) {
                 next.put(other.getKey(), other.getValue());
             }
         }
@@ -121,7 +121,7 @@ public record KnownClusters(
     KnownClusters withProduction(List<String> addresses) {
         List<String> next = Stream.concat(addresses.stream(), production.stream())
                 .distinct()
-                .limit(MOST_MARKS)
+                .limit(MAX_MARKS)
                 .toList();
         return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
     }
@@ -140,7 +140,7 @@ public record KnownClusters(
             next.put(clusterId, newMarks);
         }
         for (Map.Entry<String, Marks> other : marks.entrySet()) {
-            if (next.size() < MOST_MARKS && !other.getKey().equals(clusterId)) {
+            if (next.size() < MAX_MARKS && !other.getKey().equals(clusterId)) {
                 next.put(other.getKey(), other.getValue());
             }
         }

@@ -1,7 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.fx.Background;
-import io.e3fx.app.fx.SureDialog;
+import io.e3fx.app.fx.ConfirmDialog;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
@@ -46,11 +46,11 @@ final class LocalCommands implements LocalClustersView.Actions {
     }
 
     /** The local cluster that the page shows, or else the default cluster. */
-    LocalViewModel chosen(Optional<Workspace> page) {
+    LocalViewModel selected(Optional<Workspace> page) {
         return page.map(shown -> shown.cluster().memberActions()).orElseGet(MemberActions::none)
                         instanceof LocalViewModel local
                 ? local
-                : clusters.usual();
+                : clusters.defaultCluster();
     }
 
     /** Opens the cluster, starting it first if necessary. */
@@ -69,12 +69,12 @@ final class LocalCommands implements LocalClustersView.Actions {
     }
 
     /** Asks for a name and a size, and starts a new cluster. */
-    void found() {
-        found(Optional.empty());
+    void create() {
+        create(Optional.empty());
     }
 
     /** Prompts for a new cluster, with the snapshot preselected as its initial data. */
-    void found(Optional<Path> snapshot) {
+    void create(Optional<Path> snapshot) {
         List<String> taken = clusters.knownProperty().get().stream()
                 .map(LocalClusters.Known::name)
                 .toList();
@@ -110,14 +110,14 @@ final class LocalCommands implements LocalClustersView.Actions {
     @Override
     public void delete(LocalClusters.Known known) {
         String name = known.name();
-        new SureDialog(
+        new ConfirmDialog(
                         host.window(),
-                        new SureDialog.Question(
+                        new ConfirmDialog.Prompt(
                                 Icon.DELETE,
                                 texts.get("deleteCluster.title", name),
                                 texts.get("deleteCluster.sentence", known.folder()),
                                 texts.get("deleteCluster.action", name),
-                                SureDialog.Tone.DANGER),
+                                ConfirmDialog.Tone.DANGER),
                         texts,
                         done -> clusters.delete(known, problem -> {
                             if (problem.isEmpty()) {
@@ -130,6 +130,6 @@ final class LocalCommands implements LocalClustersView.Actions {
     }
 
     private String title(LocalViewModel cluster) {
-        return cluster.isUsual() ? texts.get("local.tab") : texts.get("local.tab.named", cluster.name());
+        return cluster.isDefault() ? texts.get("local.tab") : texts.get("local.tab.named", cluster.name());
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.app.local.KeepRunningItem;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalNotifications;
@@ -15,7 +15,7 @@ import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ApiSearch;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.snapshot.OpenSnapshotDialog;
 import io.e3fx.app.snapshot.SnapshotDrop;
@@ -49,15 +49,15 @@ import javafx.stage.WindowEvent;
 public final class MainWindow implements PagesHost, AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final double LEAST_WIDTH = 860;
-    private static final double LEAST_HEIGHT = 560;
+    private static final double MIN_WIDTH = 860;
+    private static final double MIN_HEIGHT = 560;
 
     private final Stage stage;
     private final PageContext context;
     private final LocalClusters clusters;
     private final LocalCommands local;
     private final Theme theme;
-    private final SettingsStore memory;
+    private final SettingsStore settingsStore;
     private final Toasts toasts;
     private final StatusLine statusLine;
     private final NoticeLine notices;
@@ -69,17 +69,17 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Builds the window in the stage; {@link #show()} shows it. */
-    public MainWindow(Stage stage, LocalClusters clusters, Theme theme, SettingsStore memory, PageContext context) {
+    public MainWindow(Stage stage, LocalClusters clusters, Theme theme, SettingsStore settingsStore, PageContext context) {
         this.stage = stage;
         this.toasts = new Toasts(context.clock());
         this.clusters = clusters;
         this.local = new LocalCommands(clusters, place(), this, context.background(), context.texts());
         this.theme = theme;
-        this.memory = memory;
+        this.settingsStore = settingsStore;
         this.context = context;
         this.statusLine = new StatusLine(context);
         this.notices = new NoticeLine(this::bringToFront, context.texts());
-        this.connections = new ConnectionCommands(this, memory, context, this::openRemote);
+        this.connections = new ConnectionCommands(this, settingsStore, context, this::openRemote);
         this.welcome = new WelcomePage(
                 clusters,
                 local,
@@ -92,7 +92,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         MenuModel menu = new MenuModel(
                 context.texts(),
                 theme,
-                new KeepRunningItem(shown.map(local::chosen), context.texts()),
+                new KeepRunningItem(shown.map(local::selected), context.texts()),
                 shown.flatMap(page -> page.map(Workspace::offeredProperty).orElse(null))
                         .map(Optional::of)
                         .orElse(Optional.empty()),
@@ -106,27 +106,27 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);
         SnapshotDrop.install(scene, this::openSnapshot);
-        theme.dress(scene);
+        theme.applyTo(scene);
         stage.setScene(scene);
         stage.setTitle(context.texts().get("app.name"));
         stage.getIcons().setAll(AppIcon.images());
-        stage.setMinWidth(LEAST_WIDTH);
-        stage.setMinHeight(LEAST_HEIGHT);
-        memory.restore(stage);
-        welcome.showRecent(memory.settings().clusters().recent());
-        subscriptions.add(memory.connectionsProperty().subscribe(welcome::showConnections));
+        stage.setMinWidth(MIN_WIDTH);
+        stage.setMinHeight(MIN_HEIGHT);
+        settingsStore.restore(stage);
+        welcome.showRecent(settingsStore.settings().clusters().recent());
+        subscriptions.add(settingsStore.connectionsProperty().subscribe(welcome::showConnections));
         subscriptions.add(tabs.selectedProperty().subscribe(this::tabChanged));
         subscriptions.add(shown.subscribe(_ -> showStatus()));
         subscriptions.add(
                 shown.flatMap(page -> page.map(workspace -> workspace.cluster().statusProperty())
                                 .orElse(null))
                         .subscribe((_, _) -> showStatus()));
-        subscriptions.add(theme.appearanceProperty().subscribe(memory::remember));
-        subscriptions.add(theme.zoomPercentProperty().subscribe(memory::rememberZoom));
-        clusters.onEach(cluster -> subscriptions.add(LocalNotifications.tell(
+        subscriptions.add(theme.appearanceProperty().subscribe(settingsStore::remember));
+        subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
+        clusters.onEach(cluster -> subscriptions.add(LocalNotifications.install(
                 cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
-        clusters.onEach(cluster -> subscriptions.add(cluster.keepRunningWhen(memory.keepsClustersRunningProperty())));
-        Ticking ticking = new Ticking(context.clock(), TICK, () -> {
+        clusters.onEach(cluster -> subscriptions.add(cluster.keepRunningWhen(settingsStore.keepsClustersRunningProperty())));
+        Ticker ticking = new Ticker(context.clock(), TICK, () -> {
             workspace().ifPresent(Workspace::recover);
             showStatus();
         });
@@ -137,8 +137,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     /** Shows the window, reopens the previous tabs, and adopts local clusters that were left running. */
     public void show() {
         stage.show();
-        connections.openAgain(memory.settings().clusters().open());
-        subscriptions.add(tabs.onChange(() -> memory.rememberOpen(tabs.connections())));
+        connections.reopen(settingsStore.settings().clusters().open());
+        subscriptions.add(tabs.onChange(() -> settingsStore.rememberOpen(tabs.connections())));
         clusters.adopt(local::show);
     }
 
@@ -154,7 +154,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
                 openLocal(
                         title,
-                        ClusterAccess.of(endpoints).in(context.environment()).withSeparator(memory.separator()),
+                        ConnectionSettings.of(endpoints).in(context.environment()).withSeparator(settingsStore.separator()),
                         actions);
             }
 
@@ -165,32 +165,32 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         };
     }
 
-    private void openLocal(String title, ClusterAccess access, MemberActions actions) {
-        if (tabs.showAgain(title, access, again -> pages(again, actions))) {
+    private void openLocal(String title, ConnectionSettings access, MemberActions actions) {
+        if (tabs.reopen(title, access, again -> pages(again, actions))) {
             focusPage();
             return;
         }
         subscriptions.add(context.background().runInterruptibly(() -> ApiSearch.of(access), api -> {
-            ClusterAccess found = memory.asLeft(access.with(api.orElse(ApiVersion.V3)));
+            ConnectionSettings found = settingsStore.withLastKeyspace(access.with(api.orElse(ApiVersion.V3)));
             tabs.open(title, found, () -> pages(found, actions), Optional.empty());
             focusPage();
         }));
     }
 
     /** Opens a cluster in its own tab and saves its address, but no secrets. */
-    public void openRemote(ClusterAccess access) {
+    public void openRemote(ConnectionSettings access) {
         connections.open(access);
     }
 
-    private void openRemote(ClusterAccess found, Connection from) {
-        ClusterAccess access = from.api().isPresent() ? found : memory.asLeft(found);
+    private void openRemote(ConnectionSettings found, Connection from) {
+        ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
         // Recent addresses are opened without a tunnel, so SSH connections are not listed.
         if (from.name().isEmpty() && access.ssh().isEmpty()) {
-            memory.rememberRecent(String.join(",", access.addressTexts()));
-            welcome.showRecent(memory.settings().clusters().recent());
+            settingsStore.rememberRecent(String.join(",", access.addressTexts()));
+            welcome.showRecent(settingsStore.settings().clusters().recent());
         }
         if (access.cautions().contains(WriteCaution.PRODUCTION)) {
-            memory.markProduction(access.places());
+            settingsStore.markProduction(access.places());
         }
         tabs.open(
                 from.name().isEmpty() ? access.title() : from.name(),
@@ -202,7 +202,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     /** Opens the cluster at these endpoints without credentials. */
     public void openRemote(List<Endpoint> endpoints) {
-        openRemote(ClusterAccess.of(endpoints).in(context.environment()).withSeparator(memory.separator()));
+        openRemote(ConnectionSettings.of(endpoints).in(context.environment()).withSeparator(settingsStore.separator()));
     }
 
     /** Shows a snapshot, a member's database or a data directory in a read-only tab. */
@@ -211,15 +211,15 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private OpenSnapshotDialog snapshotDialog() {
-        return new OpenSnapshotDialog(stage, memory.separator(), context.background(), context.texts(), snapshot -> {
-            tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, memory, context, this));
+        return new OpenSnapshotDialog(stage, settingsStore.separator(), context.background(), context.texts(), snapshot -> {
+            tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, settingsStore, context, this));
             focusPage();
         });
     }
 
     @Override
     public void startLocalCopy(Path snapshot) {
-        local.found(Optional.of(snapshot));
+        local.create(Optional.of(snapshot));
     }
 
     /** The cluster that is shown. */
@@ -228,23 +228,23 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void toast(String sentence) {
-        toasts.done(sentence);
+    public void toast(String message) {
+        toasts.done(message);
     }
 
     @Override
-    public void offer(String sentence, String action, Runnable run) {
-        toasts.done(sentence, action, run);
+    public void offer(String message, String action, Runnable run) {
+        toasts.done(message, action, run);
     }
 
     @Override
-    public void warn(String sentence) {
-        toasts.wrong(sentence);
+    public void warn(String message) {
+        toasts.warn(message);
     }
 
     @Override
-    public void warn(String sentence, String action, Runnable run) {
-        toasts.wrong(sentence, action, run);
+    public void warn(String message, String action, Runnable run) {
+        toasts.warn(message, action, run);
     }
 
     @Override
@@ -265,21 +265,21 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void open(ClusterAccess access) {
+    public void open(ConnectionSettings access) {
         MemberActions actions = workspace().orElseThrow().cluster().memberActions();
         tabs.open(access.title(), access, () -> pages(access, actions), tabs.connection());
         focusPage();
     }
 
     @Override
-    public void showAgain(ClusterAccess access, AppCommand then) {
+    public void reopen(ConnectionSettings access, AppCommand then) {
         tabs.selected().orElseThrow().renew(access);
         run(then);
     }
 
     @Override
     public void startLocalCluster() {
-        local.start(local.chosen(workspace()));
+        local.start(local.selected(workspace()));
     }
 
     @Override
@@ -297,7 +297,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             return Optional.empty();
         }
         pages.show(other);
-        memory.rememberKeyspace(pages.access());
+        settingsStore.rememberKeyspace(pages.access());
         focusPage();
         return workspace();
     }
@@ -340,8 +340,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void close() {
-        memory.remember(stage);
-        workspace().ifPresent(shown -> memory.remember(shown.dividers()));
+        settingsStore.remember(stage);
+        workspace().ifPresent(shown -> settingsStore.remember(shown.dividers()));
         subscriptions.close();
         tabs.close();
         connections.close();
@@ -363,8 +363,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         context.background().mailbox().post(() -> workspace().ifPresent(Workspace::focus));
     }
 
-    private ClusterPages pages(ClusterAccess access, MemberActions actions) {
-        return new ClusterPages(access, actions, memory, context, this);
+    private ClusterPages pages(ConnectionSettings access, MemberActions actions) {
+        return new ClusterPages(access, actions, settingsStore, context, this);
     }
 
     private void tabChanged(Tab tab) {
@@ -373,24 +373,24 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private void showStatus() {
-        workspace().ifPresentOrElse(Workspace::tick, clusters::look);
+        workspace().ifPresentOrElse(Workspace::tick, clusters::refresh);
         statusLine.show(workspace());
     }
 
     private void register() {
-        commands.on(AppCommand.START_LOCAL, () -> local.start(clusters.usual()))
-                .on(AppCommand.NEW_LOCAL, local::found)
-                .on(AppCommand.STOP_LOCAL, () -> local.chosen(workspace()).stop())
+        commands.on(AppCommand.START_LOCAL, () -> local.start(clusters.defaultCluster()))
+                .on(AppCommand.NEW_LOCAL, local::create)
+                .on(AppCommand.STOP_LOCAL, () -> local.selected(workspace()).stop())
                 .on(AppCommand.CONNECT, connections::add)
                 .on(AppCommand.OPEN_SNAPSHOT, () -> snapshotDialog().show())
                 .on(AppCommand.CLOSE_TAB, this::closeTab)
                 .on(AppCommand.QUIT, () -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)))
-                .on(AppCommand.PREFERENCES, () -> PreferencesDialog.show(stage, theme, memory, context.texts()))
+                .on(AppCommand.PREFERENCES, () -> PreferencesDialog.show(stage, theme, settingsStore, context.texts()))
                 .on(AppCommand.PALETTE, palette::showCommands)
                 .on(AppCommand.SHORTCUTS, palette::showShortcuts)
                 .on(AppCommand.ZOOM_IN, () -> theme.zoom(1))
                 .on(AppCommand.ZOOM_OUT, () -> theme.zoom(-1))
-                .on(AppCommand.ZOOM_RESET, () -> theme.zoomPercentProperty().set(Theme.WHOLE_PERCENT))
+                .on(AppCommand.ZOOM_RESET, () -> theme.zoomPercentProperty().set(Theme.DEFAULT_ZOOM_PERCENT))
                 .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context));
     }
 

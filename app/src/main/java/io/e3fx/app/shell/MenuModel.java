@@ -62,9 +62,9 @@ final class MenuModel {
                         menu("help", items(AppCommand.PALETTE, AppCommand.SHORTCUTS), items(AppCommand.ABOUT)));
         pageCommands.subscribe(offered -> {
             items.forEach((command, item) -> {
-                boolean isOfPage = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
+                boolean isPageCommand = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
                 item.setVisible(
-                        !isOfPage || offered.map(all -> all.contains(command)).orElse(true));
+                        !isPageCommand || offered.map(all -> all.contains(command)).orElse(true));
             });
             bar.getMenus().forEach(MenuModel::tidy);
         });
@@ -221,7 +221,7 @@ final class MenuModel {
         Menu value = menu(
                 "value",
                 items(AppCommand.COMPARE),
-                items(AppCommand.LAY_OUT, AppCommand.MINIFY),
+                items(AppCommand.FORMAT, AppCommand.MINIFY),
                 items(AppCommand.WRITE));
         Menu transfer = menu(
                 "transfer",

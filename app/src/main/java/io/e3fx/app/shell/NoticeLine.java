@@ -20,9 +20,9 @@ import javafx.scene.layout.HBox;
  */
 final class NoticeLine extends HBox {
 
-    private final Map<Object, Told> notices = new LinkedHashMap<>();
+    private final Map<Object, ClusterNotice> notices = new LinkedHashMap<>();
     private final Consumer<ShownCluster> front;
-    private final Hyperlink sentence = new Hyperlink();
+    private final Hyperlink message = new Hyperlink();
 
     /**
      * Creates a hidden line.
@@ -33,16 +33,16 @@ final class NoticeLine extends HBox {
         this.front = front;
         getStyleClass().add("notice-line");
         setAlignment(Pos.CENTER_LEFT);
-        sentence.setId("notice");
-        sentence.setMinWidth(0);
-        sentence.setMnemonicParsing(false);
-        sentence.setGraphic(Icon.BELL.view());
-        sentence.setTooltip(new Tooltip());
-        sentence.getTooltip().textProperty().bind(sentence.textProperty());
-        sentence.setOnAction(_ -> open());
+        message.setId("notice");
+        message.setMinWidth(0);
+        message.setMnemonicParsing(false);
+        message.setGraphic(Icon.BELL.view());
+        message.setTooltip(new Tooltip());
+        message.getTooltip().textProperty().bind(message.textProperty());
+        message.setOnAction(_ -> open());
         var close = Nodes.iconButton(Icon.CLOSE, texts.get("notice.close"), this::seen, "small");
         close.setId("notice-close");
-        getChildren().addAll(sentence, Nodes.spacer(), close);
+        getChildren().addAll(message, Nodes.spacer(), close);
         Nodes.show(this, false);
     }
 
@@ -50,12 +50,12 @@ final class NoticeLine extends HBox {
     void show(ShownCluster cluster, Optional<Notice> notice) {
         Object id = cluster.session().clusterId();
         notices.remove(id);
-        notice.ifPresent(now -> notices.put(id, new Told(cluster, now)));
-        newest().ifPresent(now -> sentence.setText(now.notice().sentence()));
+        notice.ifPresent(now -> notices.put(id, new ClusterNotice(cluster, now)));
+        newest().ifPresent(now -> message.setText(now.notice().message()));
         Nodes.show(this, !notices.isEmpty());
     }
 
-    private Optional<Told> newest() {
+    private Optional<ClusterNotice> newest() {
         return notices.values().stream().reduce((_, later) -> later);
     }
 
@@ -74,5 +74,5 @@ final class NoticeLine extends HBox {
         });
     }
 
-    private record Told(ShownCluster cluster, Notice notice) {}
+    private record ClusterNotice(ShownCluster cluster, Notice notice) {}
 }

@@ -14,7 +14,7 @@ import javafx.stage.Window;
 final class OtherClusterDialog extends RequestDialog {
 
     private final List<Workspace> pages;
-    private final Consumer<Workspace> chosen;
+    private final Consumer<Workspace> onSelected;
     private final ComboBox<String> cluster = new ComboBox<>();
 
     OtherClusterDialog(
@@ -22,7 +22,7 @@ final class OtherClusterDialog extends RequestDialog {
             List<Workspace> pages,
             Function<Workspace, String> title,
             Texts texts,
-            Consumer<Workspace> chosen) {
+            Consumer<Workspace> onSelected) {
         super(
                 owner,
                 Icon.COPY,
@@ -30,7 +30,7 @@ final class OtherClusterDialog extends RequestDialog {
                 texts.get("copyToCluster.action"),
                 texts.get("cancel"));
         this.pages = pages;
-        this.chosen = chosen;
+        this.onSelected = onSelected;
         cluster.setId("other-cluster");
         pages.forEach(page -> cluster.getItems().add(title.apply(page)));
         cluster.getSelectionModel().selectFirst();
@@ -45,6 +45,6 @@ final class OtherClusterDialog extends RequestDialog {
     @Override
     protected void send() {
         close();
-        chosen.accept(pages.get(cluster.getSelectionModel().getSelectedIndex()));
+        onSelected.accept(pages.get(cluster.getSelectionModel().getSelectedIndex()));
     }
 }

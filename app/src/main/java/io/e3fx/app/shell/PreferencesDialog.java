@@ -23,7 +23,7 @@ final class PreferencesDialog {
 
     private PreferencesDialog() {}
 
-    static void show(Window owner, Theme theme, SettingsStore memory, Texts texts) {
+    static void show(Window owner, Theme theme, SettingsStore settingsStore, Texts texts) {
         Dialog<ButtonType> dialog = Dialogs.create(owner);
         dialog.setTitle(texts.get("preferences.title"));
         dialog.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
@@ -35,17 +35,17 @@ final class PreferencesDialog {
         zoom.setOnAction(_ -> dialog.getDialogPane().getScene().getWindow().sizeToScene());
         ChoiceBox<Settings.Language> language =
                 choice("language", List.of(Settings.Language.values()), value -> texts.get("language." + value));
-        language.setValue(memory.settings().preferences().language());
-        language.valueProperty().subscribe((Consumer<Settings.Language>) memory::remember);
+        language.setValue(settingsStore.settings().preferences().language());
+        language.valueProperty().subscribe((Consumer<Settings.Language>) settingsStore::remember);
         ChoiceBox<Character> separator = choice(
                 "separator",
                 Key.SEPARATORS.chars().mapToObj(each -> (char) each).toList(),
                 String::valueOf);
-        separator.setValue(memory.separator());
-        separator.valueProperty().subscribe((_, now) -> memory.rememberSeparator(now));
+        separator.setValue(settingsStore.separator());
+        separator.valueProperty().subscribe((_, now) -> settingsStore.rememberSeparator(now));
         CheckBox keepRunning = new CheckBox(texts.get("preferences.keepRunning"));
         keepRunning.setId("preferences-keep-running");
-        keepRunning.selectedProperty().bindBidirectional(memory.keepsClustersRunningProperty());
+        keepRunning.selectedProperty().bindBidirectional(settingsStore.keepsClustersRunningProperty());
         VBox content = new VBox(
                 Dialogs.head(Icon.SETTINGS, texts.get("preferences.title")),
                 RequestDialog.field(texts.get("preferences.appearance"), appearance),

@@ -29,7 +29,7 @@ public record Settings(
             Appearance appearance, int zoomPercent, Language language, char separator, boolean keepsClustersRunning) {
 
         public static Preferences defaults() {
-            return new Preferences(Appearance.SYSTEM, Theme.WHOLE_PERCENT, Language.SYSTEM, Key.SLASH, false);
+            return new Preferences(Appearance.SYSTEM, Theme.DEFAULT_ZOOM_PERCENT, Language.SYSTEM, Key.SLASH, false);
         }
     }
 
@@ -77,7 +77,7 @@ public record Settings(
         }
 
         public static Dividers defaults() {
-            return new Dividers(0.25, 0.76, 0.68, ColumnWidths.styled());
+            return new Dividers(0.25, 0.76, 0.68, ColumnWidths.defaults());
         }
 
         Dividers with(ColumnWidths newColumns) {
@@ -126,13 +126,13 @@ public record Settings(
                 preferences.keepsClustersRunning()));
     }
 
-    Settings withClustersKeptRunning(boolean isKept) {
+    Settings withClustersKeptRunning(boolean keepsRunning) {
         return with(new Preferences(
                 preferences.appearance(),
                 preferences.zoomPercent(),
                 preferences.language(),
                 preferences.separator(),
-                isKept));
+                keepsRunning));
     }
 
     private Settings with(Preferences newPreferences) {

@@ -1,7 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.files.AtomicFile;
-import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.UserFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,17 +41,17 @@ public final class SettingsFile {
      * The result of loading the settings. Immutable.
      *
      * @param settings the saved settings, or the defaults if they cannot be read
-     * @param damaged where an unreadable file was moved to keep it from being overwritten
+     * @param corruptFile where an unreadable file was moved to keep it from being overwritten
      */
-    public record Loaded(Settings settings, Optional<Path> damaged) {}
+    public record Loaded(Settings settings, Optional<Path> corruptFile) {}
 
     public synchronized Loaded load() {
         try {
             Settings found = Files.exists(file) ? SettingsJson.parse(UserFiles.text(file)) : Settings.defaults();
             return new Loaded(found, Optional.empty());
-        } catch (IOException | UnfitFileException | IllegalArgumentException _) {
+        } catch (IOException | InvalidFileException | IllegalArgumentException _) {
             return new Loaded(
-                    Settings.defaults(), newerFile().isPresent() ? Optional.empty() : Optional.of(keepDamaged()));
+                    Settings.defaults(), newerFile().isPresent() ? Optional.empty() : Optional.of(moveCorruptAside()));
         }
     }
 
@@ -59,16 +59,16 @@ public final class SettingsFile {
     public synchronized Optional<Path> newerFile() {
         try {
             return SettingsJson.isNewer(UserFiles.text(file)) ? Optional.of(file) : Optional.empty();
-        } catch (IOException | UnfitFileException _) {
+        } catch (IOException | InvalidFileException _) {
             return Optional.empty();
         }
     }
 
     /** Moves the corrupt file aside. Returns its new path, or the old one if the move fails. */
-    private Path keepDamaged() {
-        Path kept = file.resolveSibling(FILE_NAME + ".damaged");
+    private Path moveCorruptAside() {
+        Path backup = file.resolveSibling(FILE_NAME + ".damaged");
         try {
-            return Files.move(file, kept, StandardCopyOption.REPLACE_EXISTING);
+            return Files.move(file, backup, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException _) {
             return file;
         }

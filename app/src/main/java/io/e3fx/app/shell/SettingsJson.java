@@ -194,7 +194,7 @@ final class SettingsJson {
         Map<String, OpenTabs> tabs = new LinkedHashMap<>();
         for (JsonObject each : json.objects("tabs")) {
             text(each, "cluster")
-                    .filter(_ -> tabs.size() < KnownClusters.MOST_CLUSTERS)
+                    .filter(_ -> tabs.size() < KnownClusters.MAX_CLUSTERS)
                     .ifPresent(id -> tabs.put(id, new OpenTabs(keys(each, "keys", "paths"), shownKey(each))));
         }
         return tabs;

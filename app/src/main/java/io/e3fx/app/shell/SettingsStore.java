@@ -3,7 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.keys.ColumnWidths;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.tabs.OpenTabs;
 import io.e3fx.launcher.client.ApiVersion;
 import java.io.IOException;
@@ -28,12 +28,12 @@ public final class SettingsStore {
     /** The default window height. */
     public static final double HEIGHT = 800;
 
-    private static final double LEAST_VISIBLE = 80;
+    private static final double MIN_VISIBLE = 80;
 
     private final SettingsFile file;
     private final Background background;
     private final Consumer<String> warn;
-    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.styled());
+    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.defaults());
     private final ObjectProperty<List<String>> production = new SimpleObjectProperty<>();
     private final ObjectProperty<List<Connection>> connections = new SimpleObjectProperty<>();
     private final BooleanProperty keepsClustersRunning = new SimpleBooleanProperty();
@@ -117,12 +117,12 @@ public final class SettingsStore {
     }
 
     /** Stores the keyspace that the user selected. */
-    void rememberKeyspace(ClusterAccess access) {
+    void rememberKeyspace(ConnectionSettings access) {
         change(settings.with(settings.clusters().withKeyspace(access.places().getFirst(), access.api())));
     }
 
     /** Returns the connection, switched to v2 if that is what the user last selected for the cluster. */
-    ClusterAccess asLeft(ClusterAccess access) {
+    ConnectionSettings withLastKeyspace(ConnectionSettings access) {
         boolean isV2 = settings.clusters().leftOnV2().contains(access.places().getFirst());
         return isV2 ? access.with(ApiVersion.V2) : access;
     }
@@ -190,10 +190,10 @@ public final class SettingsStore {
     }
 
     private static boolean isOnScreen(Settings.Bounds bounds) {
-        return Screen.getScreensForRectangle(bounds.x() + LEAST_VISIBLE / 2, bounds.y(), LEAST_VISIBLE, LEAST_VISIBLE)
+        return Screen.getScreensForRectangle(bounds.x() + MIN_VISIBLE / 2, bounds.y(), MIN_VISIBLE, MIN_VISIBLE)
                 .stream()
                 .anyMatch(screen ->
-                        screen.getVisualBounds().contains(bounds.x() + LEAST_VISIBLE, bounds.y() + LEAST_VISIBLE / 2));
+                        screen.getVisualBounds().contains(bounds.x() + MIN_VISIBLE, bounds.y() + MIN_VISIBLE / 2));
     }
 
     private void change(Settings next) {

@@ -1,6 +1,6 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.exchange.ImportExportTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
@@ -28,22 +28,22 @@ final class SnapshotCommands {
             AppCommand.TTL,
             AppCommand.WRITE,
             AppCommand.DELETE,
-            ExchangeTool.IMPORT);
+            ImportExportTool.IMPORT);
 
-    private static final Set<AppCommand> OF_A_CLUSTER = Set.of(
+    private static final Set<AppCommand> CLUSTER_ONLY = Set.of(
             AppCommand.RECONNECT,
             AppCommand.PRODUCTION,
             AppCommand.OTHER_API,
             AppCommand.COPY_TO_OTHER_API,
             AppCommand.CLUSTER_PAGE,
             AppCommand.FOCUS_MEMBERS,
-            SearchTool.ENDING);
+            SearchTool.EXPIRING);
 
     private SnapshotCommands() {}
 
     static void withdrawFrom(CommandTable commands) {
         WRITES.forEach(commands::withdraw);
-        OF_A_CLUSTER.forEach(commands::withdraw);
+        CLUSTER_ONLY.forEach(commands::withdraw);
         CopyCommands.groups().forEach(group -> group.forEach(commands::withdraw));
     }
 }

@@ -79,7 +79,7 @@ final class StaleBanner {
     /** Updates the banner. Call it periodically, since the text includes the age of the data. */
     void show(ConnectionStatus now) {
         if (now.state() == ConnectionStatus.State.OUTDATED) {
-            say("stale.outdated", "", refresh);
+            warn("stale.outdated", "", refresh);
             return;
         }
         if (now.state() != ConnectionStatus.State.STALE) {
@@ -87,28 +87,28 @@ final class StaleBanner {
             return;
         }
         Optional<EtcdException> problem = now.problem();
-        boolean isOther = now.isOfOtherCluster();
-        String sentence = tunnel.flatMap(SshTunnel::failure)
+        boolean isOther = now.isDifferentCluster();
+        String message = tunnel.flatMap(SshTunnel::failure)
                 .map(failure -> failure.describe(context.texts()::get))
-                .or(() -> problem.map(context.sentences()))
+                .or(() -> problem.map(context.failureMessages()))
                 .orElse("");
-        if (members.standsStill()) {
-            say("stale.stopped", isOther ? sentence : "", start);
+        if (members.isStopped()) {
+            warn("stale.stopped", isOther ? message : "", start);
         } else if (problem.filter(EtcdException::needsLogin).isPresent()) {
-            say("stale.login", sentence, signIn);
+            warn("stale.login", message, signIn);
         } else if (now.needsLogin()) {
             Texts texts = context.texts();
-            banner.say(Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
+            banner.display(Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
         } else if (now.rollback().isPresent()) {
-            banner.say(Banner.Tone.WARNING, sentence, "");
+            banner.display(Banner.Tone.WARNING, message, "");
         } else if (isOther) {
-            say("stale.other", sentence, showOther);
+            warn("stale.other", message, showOther);
         } else {
-            showOutage(now, sentence);
+            showOutage(now, message);
         }
     }
 
-    private void showOutage(ConnectionStatus now, String sentence) {
+    private void showOutage(ConnectionStatus now, String message) {
         Texts texts = context.texts();
         Instant present = context.clock().instant();
         String age = Durations.text(Duration.between(now.since().orElse(present), present));
@@ -118,21 +118,21 @@ final class StaleBanner {
                     "stale.memberData.source",
                     shown.get().endpoint(),
                     Texts.number(shown.get().revision()));
-            say(now.lacksQuorum() ? "stale.memberData" : "stale.title", source + " " + sentence, retry, age);
+            warn(now.lacksQuorum() ? "stale.memberData" : "stale.title", source + " " + message, retry, age);
         } else if (!now.lacksQuorum()) {
-            say("stale.title", sentence, retry, age);
+            warn("stale.title", message, retry, age);
         } else {
             String title = texts.get(now.endpoint().isEmpty() ? "stale.noQuorum.noData" : "stale.noQuorum", age);
             if (memberData.isOffered()) {
-                banner.say(Banner.Tone.WARNING, title, sentence, showMemberData, retry);
+                banner.display(Banner.Tone.WARNING, title, message, showMemberData, retry);
             } else {
-                banner.say(Banner.Tone.WARNING, title, sentence, retry);
+                banner.display(Banner.Tone.WARNING, title, message, retry);
             }
         }
     }
 
-    private void say(String title, String sentence, Button button, Object... facts) {
-        banner.say(Banner.Tone.WARNING, context.texts().get(title, facts), sentence, button);
+    private void warn(String title, String message, Button button, Object... facts) {
+        banner.display(Banner.Tone.WARNING, context.texts().get(title, facts), message, button);
     }
 
     private Button small(Icon icon, String name, Runnable action) {

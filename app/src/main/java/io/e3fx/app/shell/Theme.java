@@ -24,10 +24,10 @@ import javafx.stage.Window;
 /** The colour theme and zoom level of all windows. Changes apply immediately. Confined to the FX thread. */
 public final class Theme implements AutoCloseable {
 
-    static final int WHOLE_PERCENT = 100;
+    static final int DEFAULT_ZOOM_PERCENT = 100;
 
     /** The available zoom levels in percent, ascending. */
-    static final List<Integer> ZOOMS = List.of(80, 90, WHOLE_PERCENT, 110, 125, 150, 175, 200);
+    static final List<Integer> ZOOMS = List.of(80, 90, DEFAULT_ZOOM_PERCENT, 110, 125, 150, 175, 200);
 
     /** Matches pixel lengths in a style sheet, except 1px hairlines, which are not scaled. */
     private static final Pattern LENGTH = Pattern.compile("(?<![\\w.])(?!1px)(\\d+)px");
@@ -41,24 +41,24 @@ public final class Theme implements AutoCloseable {
     private static final String OPAQUE = sheet("opaque.css");
 
     private final ObjectProperty<Settings.Appearance> appearance;
-    private final ObjectProperty<Integer> zoomPercent = new SimpleObjectProperty<>(WHOLE_PERCENT);
+    private final ObjectProperty<Integer> zoomPercent = new SimpleObjectProperty<>(DEFAULT_ZOOM_PERCENT);
     private String common = COMMON;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Applies the theme to every window that is shown from now on. */
-    public Theme(Settings.Appearance beginning) {
-        this.appearance = new SimpleObjectProperty<>(beginning);
-        ListChangeListener<Window> dressing = change -> {
+    public Theme(Settings.Appearance initial) {
+        this.appearance = new SimpleObjectProperty<>(initial);
+        ListChangeListener<Window> onNewWindows = change -> {
             while (change.next()) {
-                change.getAddedSubList().forEach(this::dress);
+                change.getAddedSubList().forEach(this::applyTo);
             }
         };
-        Window.getWindows().addListener(dressing);
-        subscriptions.add(() -> Window.getWindows().removeListener(dressing));
+        Window.getWindows().addListener(onNewWindows);
+        subscriptions.add(() -> Window.getWindows().removeListener(onNewWindows));
         subscriptions.add(appearance.subscribe(_ -> apply()));
         subscriptions.add(zoomPercent.subscribe((_, percent) -> {
             common = zoomed(percent);
-            List.copyOf(Window.getWindows()).forEach(this::dress);
+            List.copyOf(Window.getWindows()).forEach(this::applyTo);
         }));
         subscriptions.add(Platform.getPreferences().colorSchemeProperty().subscribe(_ -> apply()));
     }
@@ -92,7 +92,7 @@ public final class Theme implements AutoCloseable {
     }
 
     /** Applies the style sheets to a scene, even before its window is shown. */
-    public void dress(Scene scene) {
+    public void applyTo(Scene scene) {
         scene.getStylesheets().setAll(common, isDark() ? DARK : LIGHT);
         if (!Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW)) {
             scene.getStylesheets().add(OPAQUE);
@@ -107,18 +107,18 @@ public final class Theme implements AutoCloseable {
     private void apply() {
         Application.setUserAgentStylesheet(
                 isDark() ? new PrimerDark().getUserAgentStylesheet() : new PrimerLight().getUserAgentStylesheet());
-        List.copyOf(Window.getWindows()).forEach(this::dress);
+        List.copyOf(Window.getWindows()).forEach(this::applyTo);
     }
 
-    private void dress(Window window) {
+    private void applyTo(Window window) {
         if (window.getScene() != null) {
-            dress(window.getScene());
+            applyTo(window.getScene());
         }
     }
 
     /** Returns the URL of the common style sheet with its lengths scaled by this percentage. */
     private static String zoomed(int percent) {
-        if (percent == WHOLE_PERCENT) {
+        if (percent == DEFAULT_ZOOM_PERCENT) {
             return COMMON;
         }
         try (InputStream in = Objects.requireNonNull(Theme.class.getResourceAsStream(COMMON_NAME))) {

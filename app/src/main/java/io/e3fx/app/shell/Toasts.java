@@ -2,7 +2,7 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.controls.Notification;
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
@@ -20,7 +20,7 @@ final class Toasts extends VBox {
     /** A toast with a button stays long enough to read it, decide, and click. */
     private static final Duration OFFERED = Duration.ofSeconds(10);
 
-    private static final int MOST = 3;
+    private static final int MAX_TOASTS = 3;
 
     private final Scheduler scheduler;
 
@@ -31,20 +31,20 @@ final class Toasts extends VBox {
         setPickOnBounds(false);
     }
 
-    void done(String sentence) {
-        show(sentence, Icon.CHECK, Styles.SUCCESS, SHORT);
+    void done(String message) {
+        show(message, Icon.CHECK, Styles.SUCCESS, SHORT);
     }
 
-    void done(String sentence, String action, Runnable run) {
-        offer(show(sentence, Icon.CHECK, Styles.SUCCESS, OFFERED), action, run);
+    void done(String message, String action, Runnable run) {
+        offer(show(message, Icon.CHECK, Styles.SUCCESS, OFFERED), action, run);
     }
 
-    void wrong(String sentence) {
-        show(sentence, Icon.WARNING, Styles.DANGER, LONG);
+    void warn(String message) {
+        show(message, Icon.WARNING, Styles.DANGER, LONG);
     }
 
-    void wrong(String sentence, String action, Runnable run) {
-        offer(show(sentence, Icon.WARNING, Styles.DANGER, LONG), action, run);
+    void warn(String message, String action, Runnable run) {
+        offer(show(message, Icon.WARNING, Styles.DANGER, LONG), action, run);
     }
 
     private void offer(Notification toast, String action, Runnable run) {
@@ -58,16 +58,16 @@ final class Toasts extends VBox {
         toast.getPrimaryActions().add(button);
     }
 
-    private Notification show(String sentence, Icon icon, String tone, Duration time) {
-        Notification toast = new Notification(sentence, icon.view());
+    private Notification show(String message, Icon icon, String tone, Duration time) {
+        Notification toast = new Notification(message, icon.view());
         toast.getStyleClass().addAll(tone, Styles.ELEVATED_2);
         toast.setMaxHeight(Region.USE_PREF_SIZE);
         toast.setOnClose(_ -> getChildren().remove(toast));
         getChildren().add(toast);
-        while (getChildren().size() > MOST) {
+        while (getChildren().size() > MAX_TOASTS) {
             getChildren().removeFirst();
         }
-        Ticking end = new Ticking(scheduler, time, () -> getChildren().remove(toast));
+        Ticker end = new Ticker(scheduler, time, () -> getChildren().remove(toast));
         Runnable update = () -> {
             if (toast.isHover() || toast.getParent() == null) {
                 end.stop();

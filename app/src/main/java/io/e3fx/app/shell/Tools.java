@@ -3,9 +3,9 @@ package io.e3fx.app.shell;
 import io.e3fx.app.accounts.AccountsTool;
 import io.e3fx.app.changes.ChangesTool;
 import io.e3fx.app.events.EventsTool;
-import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.exchange.ImportExportTool;
 import io.e3fx.app.experiments.ExperimentsTool;
-import io.e3fx.app.health.CompareTool;
+import io.e3fx.app.health.MemberComparisonTool;
 import io.e3fx.app.health.OverviewTool;
 import io.e3fx.app.leases.LeasesTool;
 import io.e3fx.app.local.ClusterTexts;
@@ -50,27 +50,27 @@ final class Tools {
             Kind.ofCluster(
                     List.of(),
                     (page, of) -> new MemberPaletteTool(
-                            page, of.members(), member -> of.logs().ifPresent(logs -> logs.choose(member)))),
+                            page, of.members(), member -> of.logs().ifPresent(logs -> logs.selectMember(member)))),
             Kind.ofCluster(
                     List.of(),
                     (page, of) -> new OverviewTool(
                             page,
                             of.members(),
                             of.health(),
-                            member -> of.logs().ifPresent(logs -> logs.choose(member)))),
+                            member -> of.logs().ifPresent(logs -> logs.selectMember(member)))),
             Kind.ofCluster(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
             Kind.ofCluster(
                     ExperimentsTool.COMMANDS,
                     (page, of) -> new ExperimentsTool(
                             page,
                             of.experiments(),
-                            new ClusterTexts(page.context().texts())::sentence,
+                            new ClusterTexts(page.context().texts())::message,
                             () -> TimelineChart.lanes(
                                     of.timeline(), page.context().texts()))),
             Kind.needing(
                     KeyspaceSession::memberReads,
-                    CompareTool.COMMANDS,
-                    (page, of, reads) -> new CompareTool(page, of.members(), reads)),
+                    MemberComparisonTool.COMMANDS,
+                    (page, of, reads) -> new MemberComparisonTool(page, of.members(), reads)),
             Kind.ofCluster(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
             Kind.ofCluster(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
             Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
@@ -79,7 +79,7 @@ final class Tools {
                     AccountsTool.COMMANDS,
                     (page, _, accounts) -> new AccountsTool(page, accounts)),
             Kind.of(StorageTool.COMMANDS, (page, _) -> new StorageTool(page)),
-            Kind.of(ExchangeTool.COMMANDS, (page, of) -> new ExchangeTool(page, of.changes(), of.tasks())));
+            Kind.of(ImportExportTool.COMMANDS, (page, of) -> new ImportExportTool(page, of.changes(), of.tasks())));
 
     private Tools() {}
 

@@ -1,6 +1,6 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.exchange.ImportExportTool;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Shortcuts;
 import io.e3fx.app.fx.Texts;
@@ -65,8 +65,8 @@ final class TreeMenu {
         clipboard = new TreeClipboard(model, drops);
         open = item("tree.menu.open", this::open);
         paste = item("tree.menu.paste", PASTE, clipboard::paste);
-        openAll = item("tree.menu.openAll", () -> chosenDirectory().ifPresent(model::openLoaded));
-        closeAll = item("tree.menu.closeAll", () -> chosenDirectory().ifPresent(model::closeAll));
+        openAll = item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded));
+        closeAll = item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll));
         edit = item(AppCommand.EDIT);
         copyValue = item(AppCommand.COPY_VALUE);
         ContextMenu menu = session.isSnapshot() ? snapshotMenu() : menu(session.has(Trait.DIRECTORIES));
@@ -117,8 +117,8 @@ final class TreeMenu {
                 item(SearchTool.BELOW),
                 new SeparatorMenuItem(),
                 item(AppCommand.RESTORE_KEYS),
-                item(ExchangeTool.COMPARE),
-                item(ExchangeTool.EXPORT),
+                item(ImportExportTool.COMPARE),
+                item(ImportExportTool.EXPORT),
                 new SeparatorMenuItem(),
                 item(AppCommand.COPY_PATH),
                 copyValue,
@@ -174,7 +174,7 @@ final class TreeMenu {
     private void update() {
         items.forEach((command, item) -> item.setDisable(
                 denied.contains(command) || !commands.enabledProperty(command).get()));
-        boolean isDirectory = chosenDirectory().isPresent();
+        boolean isDirectory = selectedDirectory().isPresent();
         edit.setDisable(isDirectory || denied.contains(AppCommand.EDIT));
         copyValue.setDisable(isDirectory);
         openAll.setDisable(!isDirectory);
@@ -198,7 +198,7 @@ final class TreeMenu {
     }
 
     private void open() {
-        Optional<Key> directory = chosenDirectory();
+        Optional<Key> directory = selectedDirectory();
         directory.ifPresent(model::open);
         if (directory.isEmpty()) {
             commands.run(AppCommand.FOCUS_EDITOR);
@@ -210,7 +210,7 @@ final class TreeMenu {
         model.reload(model.isDirectory(path) ? path : path.parent());
     }
 
-    private Optional<Key> chosenDirectory() {
+    private Optional<Key> selectedDirectory() {
         return model.selectedProperty().get().filter(model::isDirectory);
     }
 

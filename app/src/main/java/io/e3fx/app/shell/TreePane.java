@@ -52,7 +52,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final TreeMenu menu;
     private final Button newKey;
     private final Button firstKey;
-    private final Label chosen = Nodes.paragraph("", "tree-chosen");
+    private final Label selectionCount = Nodes.paragraph("", "tree-chosen");
     private final Button showOther;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -94,13 +94,13 @@ final class TreePane extends BorderPane implements AutoCloseable {
         StackPane keys = new StackPane();
         Nodes.fill(keys, tree, empty);
         setCenter(keys);
-        chosen.setMaxWidth(Double.MAX_VALUE);
-        setBottom(chosen);
-        subscriptions.add(model.selectionProperty().subscribe(this::showChosen));
+        selectionCount.setMaxWidth(Double.MAX_VALUE);
+        setBottom(selectionCount);
+        subscriptions.add(model.selectionProperty().subscribe(this::showSelectionCount));
         firstKey = Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY));
         showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
         showOther.setId("show-other-api");
-        empty.say(
+        empty.display(
                 Icon.KEY,
                 "",
                 "",
@@ -108,7 +108,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 firstKey,
                 Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
         if (cluster.session().isSnapshot()) {
-            empty.say(Icon.KEY, "", "");
+            empty.display(Icon.KEY, "", "");
         }
         subscriptions.add(counts.subscribe(this::explainEmpty));
         empty.getStyleClass().add("empty-narrow");
@@ -122,8 +122,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
         Nodes.show(showOther, other.isPresent());
         Nodes.style(firstKey, Styles.ACCENT, other.isEmpty());
-        empty.rephrase(
-                other.map(count -> KeyspaceSwitch.sentence(count, api.other(), texts))
+        empty.setTexts(
+                other.map(count -> KeyspaceSwitch.message(count, api.other(), texts))
                         .orElseGet(() -> texts.get("tree.none.title")),
                 texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
     }
@@ -218,14 +218,14 @@ final class TreePane extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void showChosen(Selection now) {
+    private void showSelectionCount(Selection now) {
         int count = now.keys().size();
-        Nodes.show(chosen, count > 1);
+        Nodes.show(selectionCount, count > 1);
         if (count > 1) {
-            chosen.setText(
-                    now.leftOut() == 0
+            selectionCount.setText(
+                    now.omittedCount() == 0
                             ? texts.get("tree.chosen", count)
-                            : texts.get("tree.chosen.most", count, now.leftOut()));
+                            : texts.get("tree.chosen.most", count, now.omittedCount()));
         }
     }
 

@@ -19,7 +19,7 @@ final class ValueCommands {
                 .on(AppCommand.FIND_NEXT, finding(editor, Finder::next))
                 .on(AppCommand.FIND_PREVIOUS, finding(editor, Finder::previous))
                 .on(AppCommand.GO_TO_LINE, value(editor, ValuePane::goToLine))
-                .on(AppCommand.LAY_OUT, value(editor, ValuePane::layOut))
+                .on(AppCommand.FORMAT, value(editor, ValuePane::prettyPrint))
                 .on(AppCommand.MINIFY, value(editor, ValuePane::minify))
                 .toggle(
                         AppCommand.WRAP,

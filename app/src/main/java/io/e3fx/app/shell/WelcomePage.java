@@ -16,7 +16,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.ApiSearch;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -42,17 +42,17 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     /** The ways to connect to a cluster. */
     interface Connecting extends ConnectionsView.Actions {
         /** Opens a cluster by its address only, with the default separator. */
-        void openNew(ClusterAccess access);
+        void openNew(ConnectionSettings access);
 
         /** Runs the connection check to diagnose a failure. */
         void check(String addresses);
 
         /** Opens the Connect dialog with the advanced fields, such as user and TLS. */
-        void ask(String addresses);
+        void showOptions(String addresses);
     }
 
     private static final double MARK_SIZE = 56;
-    private static final String USUAL_ADDRESS = "http://127.0.0.1:2379";
+    private static final String DEFAULT_ADDRESS = "http://127.0.0.1:2379";
 
     private final PageContext context;
     private final Connecting connecting;
@@ -87,7 +87,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         this.connecting = connecting;
         Texts texts = context.texts();
         getStyleClass().addAll("welcome", "edge-to-edge");
-        localCard = localCard(clusters.usual());
+        localCard = localCard(clusters.defaultCluster());
         connect = Nodes.button(Icon.CONNECT, texts.get("connect.action"), this::connect, Styles.ACCENT, "large-button");
         connect.setId("connect");
         cards.getChildren().setAll(localCard, connectCard());
@@ -107,7 +107,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         known.getStyleClass().add("known-clusters");
         HBox.setHgrow(known, Priority.ALWAYS);
         firstSteps.getStyleClass().add("first-steps");
-        subscriptions.add(clusters.usual()
+        subscriptions.add(clusters.defaultCluster()
                 .addressesProperty()
                 .subscribe(now -> now.stream().findFirst().ifPresent(first -> showFirstSteps(first, copy))));
         HBox below = new HBox(known, firstSteps);
@@ -141,12 +141,12 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         return new LocalCard(
                 cluster,
                 endpoints -> local.show(cluster, endpoints),
-                new LocalCard.Others(local::found, () -> showStart(clusters.usual())),
+                new LocalCard.Others(local::create, () -> showStart(clusters.defaultCluster())),
                 context.texts());
     }
 
-    void showConnections(List<Connection> kept) {
-        connections.show(kept);
+    void showConnections(List<Connection> saved) {
+        connections.show(saved);
     }
 
     /** Shows the recent addresses, most recent first. */
@@ -220,7 +220,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         head.getStyleClass().add("choice-head");
         address.setId("address");
         address.setLeft(new IconView(Icon.LINK));
-        address.setPromptText(USUAL_ADDRESS);
+        address.setPromptText(DEFAULT_ADDRESS);
         address.setAccessibleText(texts.get("connect.address"));
         address.setOnAction(_ -> connect());
         Label label = Nodes.label(texts.get("connect.address"), "field-name");
@@ -232,7 +232,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         VBox space = new VBox();
         VBox.setVgrow(space, Priority.ALWAYS);
         Button options = Nodes.button(
-                Icon.SETTINGS, texts.get("connect.options"), () -> connecting.ask(address.getText()), "large-button");
+                Icon.SETTINGS, texts.get("connect.options"), () -> connecting.showOptions(address.getText()), "large-button");
         options.setId("connect-options");
         FlowPane buttons = new FlowPane(connect, options);
         buttons.getStyleClass().add("choice-buttons");
@@ -248,27 +248,27 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private void connectTo(String text) {
         try {
             var _ = Endpoint.parseList(text);
-        } catch (IllegalArgumentException wrong) {
-            problem.say(Banner.Tone.DANGER, context.texts().get("connect.wrong"), String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            problem.display(Banner.Tone.DANGER, context.texts().get("connect.wrong"), String.valueOf(invalid.getMessage()));
             return;
         }
         problem.hide();
         connect.setDisable(true);
         connect.setText(context.texts().get("connect.underWay"));
-        context.background().runInterruptibly(() -> search(text), found -> answered(text, found));
+        context.background().runInterruptibly(() -> search(text), found -> searchFinished(text, found));
     }
 
     /** Connects and detects the best API to show; empty if the connection fails. */
-    private Optional<ClusterAccess> search(String text) throws InterruptedException {
+    private Optional<ConnectionSettings> search(String text) throws InterruptedException {
         try {
-            ClusterAccess access = ConnectForm.of(text).access().in(context.environment());
+            ConnectionSettings access = ConnectForm.of(text).access().in(context.environment());
             return ApiSearch.of(access).map(access::with);
-        } catch (ConnectForm.WrongException _) {
+        } catch (ConnectForm.InvalidFieldException _) {
             return Optional.empty();
         }
     }
 
-    private void answered(String text, Optional<ClusterAccess> found) {
+    private void searchFinished(String text, Optional<ConnectionSettings> found) {
         connect.setDisable(false);
         connect.setText(context.texts().get("connect.action"));
         found.ifPresentOrElse(connecting::openNew, () -> connecting.check(text));

@@ -6,13 +6,13 @@ import io.e3fx.app.editor.EditorViewModel;
 import io.e3fx.app.editor.RecentHistoryPane;
 import io.e3fx.app.editor.TtlPane;
 import io.e3fx.app.editor.TtlViewModel;
-import io.e3fx.app.exchange.ExchangeTool;
+import io.e3fx.app.exchange.ImportExportTool;
 import io.e3fx.app.fx.Nodes;
 import io.e3fx.app.fx.Subscriptions;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.keys.KeyTreeViewModel;
 import io.e3fx.app.leases.LeasesTool;
-import io.e3fx.app.members.MembersView;
+import io.e3fx.app.members.MemberStrip;
 import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
@@ -50,7 +50,7 @@ import javafx.scene.layout.Priority;
  */
 public final class Workspace extends BorderPane implements AutoCloseable {
 
-    private static final double LEAST_CENTER_WIDTH = 340;
+    private static final double MIN_CENTER_WIDTH = 340;
     private static final double MIN_DETAILS_WIDTH = 200;
     private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
 
@@ -67,11 +67,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     private final ClusterViewModel cluster;
     private final Texts texts;
-    private final SettingsStore memory;
+    private final SettingsStore settingsStore;
     private final TreePane treePane;
     private final CenterPane center;
     private final DetailsView detailsView;
-    private final MembersView membersView;
+    private final MemberStrip membersView;
     private final MemberDataViewModel memberData;
     private final StaleBanner stale;
     private final ConnectionRecovery recovery;
@@ -91,14 +91,14 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     Workspace(
             ClusterViewModel cluster,
             ObservableValue<KeyCounts> counts,
-            SettingsStore memory,
+            SettingsStore settingsStore,
             PageContext context,
             PagesHost host) {
         this.cluster = cluster;
         this.texts = context.texts();
-        this.memory = memory;
+        this.settingsStore = settingsStore;
         this.counts = counts;
-        Settings.Dividers dividers = memory.settings().dividers();
+        Settings.Dividers dividers = settingsStore.settings().dividers();
         getStyleClass().add("workspace");
         safeguard = new Safeguard(cluster, context, host);
         Page page = new Page(cluster, safeguard, context, host);
@@ -112,7 +112,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 problem -> host.warn(
                         problem.is(Reason.NO_QUORUM)
                                 ? texts.get("stale.memberData.needsLogin")
-                                : context.sentences().apply(problem)));
+                                : context.failureMessages().apply(problem)));
         stale = new StaleBanner(
                 cluster.session().access().ssh(),
                 cluster.memberActions(),
@@ -126,7 +126,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         recovery = new ConnectionRecovery(page, host::showOtherCluster);
         treePane = new TreePane(cluster, counts, commands, keyCommands::find, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
-        center = new CenterPane(cluster, tabs.view(), keyCommands, memory.columnsProperty(), context);
+        center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);
         detailsView = new DetailsView(
                 cluster.editor(),
                 texts,
@@ -139,9 +139,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 copyItems(),
                 context.background().mailbox());
         membersView =
-                new MembersView(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
+                new MemberStrip(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
         split = new SplitPane(treePane, center, detailsView);
-        center.setMinWidth(LEAST_CENTER_WIDTH);
+        center.setMinWidth(MIN_CENTER_WIDTH);
         detailsView.setMinWidth(MIN_DETAILS_WIDTH);
         split.setDividerPositions(dividers.tree(), dividers.details());
         SplitPane.setResizableWithParent(treePane, false);
@@ -149,7 +149,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         panes = new ToolPanes(split, dividers.tools(), !isSnapshot(), context.texts());
         panes.setStrip(cluster.session()
                 .snapshotSummary()
-                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ExchangeTool.COMPARE, texts))
+                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ImportExportTool.COMPARE, texts))
                 .orElseGet(this::strip));
         panes.addBanner(stale.banner());
         tools = Tools.of(page, cluster);
@@ -177,8 +177,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         subscriptions.add(safeguard.keysReadOnlyProperty().subscribe(this::showDenied));
         subscriptions.add(permissions.deniedProperty().subscribe(_ -> showDenied()));
         subscriptions.add(permissions.follow());
-        subscriptions.add(memory.productionProperty().subscribe(this::markProduction));
-        subscriptions.add(ClusterIdentification.bringBack(page, cluster, memory));
+        subscriptions.add(settingsStore.productionProperty().subscribe(this::markProduction));
+        subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
         cluster.start();
     }
 
@@ -214,7 +214,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 positions[0],
                 positions[1],
                 panes.drawer().divider(),
-                memory.columnsProperty().get());
+                settingsStore.columnsProperty().get());
     }
 
     /** Runs the command. Returns false if this page has no action for it. */
@@ -304,7 +304,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         SnapshotCommands.withdrawFrom(commands);
         commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
                 .on(AppCommand.RESTORE_KEYS, () -> {
-                    List<Key> keys = operations.chosen();
+                    List<Key> keys = operations.selected();
                     host.onOtherCluster(this, other -> other.restore(cluster, keys));
                 });
     }
@@ -313,7 +313,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private void restore(ClusterViewModel snapshot, List<Key> keys) {
         panes.showKeys();
         for (Tool tool : tools) {
-            if (tool instanceof ExchangeTool exchange) {
+            if (tool instanceof ImportExportTool exchange) {
                 exchange.restore(snapshot, keys);
             }
         }
@@ -326,7 +326,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context.clock(),
                 editor()::reload,
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
-        TtlPane pane = new TtlPane(model, context.texts(), context.sentences(), cluster.leaseClock(), context.clock());
+        TtlPane pane = new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
         cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
         if (isSnapshot()) {
             pane.showStoredTtl();
@@ -335,7 +335,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void showLease(long id) {
-        cluster.leases().ifPresent(leases -> leases.choose(id));
+        cluster.leases().ifPresent(leases -> leases.select(id));
         commands.run(LeasesTool.OPEN);
     }
 
@@ -414,15 +414,15 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** The destination page does the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
-        List<Key> keys = operations.chosenOrAll();
-        host.showOtherApi().ifPresent(other -> other.operations.takeOver(cluster, keys));
+        List<Key> keys = operations.selectedOrAll();
+        host.showOtherApi().ifPresent(other -> other.operations.copyFrom(cluster, keys));
     }
 
     private void copyToCluster(PagesHost host) {
-        List<Key> keys = operations.chosenOrAll();
+        List<Key> keys = operations.selectedOrAll();
         host.onOtherCluster(this, other -> {
             other.panes.showKeys();
-            other.operations.takeOver(cluster, keys);
+            other.operations.copyFrom(cluster, keys);
         });
     }
 
@@ -434,9 +434,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     private void toggleProduction() {
         if (getPseudoClassStates().contains(PRODUCTION)) {
-            memory.unmarkProduction(addresses());
+            settingsStore.unmarkProduction(addresses());
         } else {
-            memory.markProduction(addresses());
+            settingsStore.markProduction(addresses());
         }
     }
 

@@ -19,6 +19,6 @@ public final class LaterWritesBanner {
     }
 
     private static void warn(Banner banner, String title, Texts texts) {
-        banner.say(Banner.Tone.WARNING, title, texts.get("snapshot.wal.sentence"));
+        banner.display(Banner.Tone.WARNING, title, texts.get("snapshot.wal.sentence"));
     }
 }

@@ -4,7 +4,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.PathField;
 import io.e3fx.app.fx.RequestDialog;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.icons.Icon;
 import io.e3fx.snapshot.SnapshotException;
@@ -32,7 +32,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
     private final Consumer<SnapshotSession> show;
     private final PathField path;
     private final ProgressBar progress = new ProgressBar(0);
-    private final Ticking ticking;
+    private final Ticker ticking;
     private volatile double completedShare;
     private Subscription opening = Subscription.EMPTY;
 
@@ -52,7 +52,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
                 texts.get("cancel"));
         this.separator = separator;
         this.background = background;
-        this.ticking = new Ticking(background.scheduler(), TICK, this::showProgress);
+        this.ticking = new Ticker(background.scheduler(), TICK, this::showProgress);
         this.texts = texts;
         this.show = show;
         path = new PathField("snapshot-path", texts);
@@ -66,7 +66,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
         content()
                 .getChildren()
                 .addAll(
-                        sentence(texts.get("snapshot.open.sentence")),
+                        message(texts.get("snapshot.open.sentence")),
                         field(texts.get("snapshot.open.path"), path),
                         progress);
         widen();
@@ -90,17 +90,17 @@ public final class OpenSnapshotDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        path.path().ifPresentOrElse(this::start, () -> refuse(texts.get("snapshot.error.path")));
+        path.path().ifPresentOrElse(this::start, () -> showError(texts.get("snapshot.error.path")));
     }
 
     private void start(Path file) {
-        refuse("");
+        showError("");
         setBusy(true);
         CompletableFuture<SnapshotSession> opened = new CompletableFuture<>();
         Subscription work = background.runInterruptibly(() -> read(file, opened), problem -> {
             opening = Subscription.EMPTY;
             setBusy(false);
-            problem.ifPresentOrElse(this::refuse, () -> {
+            problem.ifPresentOrElse(this::showError, () -> {
                 close();
                 show.accept(opened.join());
             });

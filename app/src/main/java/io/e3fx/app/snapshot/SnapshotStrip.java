@@ -59,7 +59,7 @@ public final class SnapshotStrip extends VBox {
         if (!snapshot.hasHash()) {
             Banner warning = new Banner();
             warning.setId("snapshot-unverified");
-            warning.say(Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
+            warning.display(Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
             getChildren().add(warning);
         }
     }

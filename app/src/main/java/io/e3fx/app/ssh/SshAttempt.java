@@ -77,7 +77,7 @@ final class SshAttempt {
     }
 
     /** Whether the user was prompted and the login still failed. */
-    boolean hasPromptedInVain() {
+    boolean hasUnsuccessfulPrompt() {
         return hasPrompted && !isReady;
     }
 

@@ -29,7 +29,7 @@ public final class SshTunnel implements Tunnel {
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
-    private static final Duration FOREVER = Duration.ofDays(10_000);
+    private static final Duration UNTIL_RETRY = Duration.ofDays(10_000);
 
     /** Keeps the tunnel open. Closing it twice has no effect. */
     public interface Hold extends AutoCloseable {
@@ -91,7 +91,7 @@ public final class SshTunnel implements Tunnel {
     /** Retries a held tunnel, and waits until it is up or has failed. */
     public synchronized Optional<SshFailure> open() throws InterruptedException {
         retry();
-        await(() -> !(state instanceof State.Connecting), FOREVER);
+        await(() -> !(state instanceof State.Connecting), UNTIL_RETRY);
         return state instanceof State.Stopped
                 ? Optional.of(new SshFailure(host, SshFailure.Kind.CANCELLED, ""))
                 : failure;
@@ -161,13 +161,13 @@ public final class SshTunnel implements Tunnel {
         Duration backoff = MIN_BACKOFF;
         try {
             while (true) {
-                long beganNanos = System.nanoTime();
+                long startNanos = System.nanoTime();
                 SshAttempt attempt = new SshAttempt(program, host, prompts, this::ready);
                 SshFailure cause = attempt.run();
-                if (System.nanoTime() - beganNanos > MAX_BACKOFF.toNanos()) {
+                if (System.nanoTime() - startNanos > MAX_BACKOFF.toNanos()) {
                     backoff = MIN_BACKOFF;
                 }
-                pause(cause, cause.isTransient() && !attempt.hasPromptedInVain() ? backoff : FOREVER);
+                pause(cause, cause.isTransient() && !attempt.hasUnsuccessfulPrompt() ? backoff : UNTIL_RETRY);
                 backoff = Duration.ofMillis(Math.min(2 * backoff.toMillis(), MAX_BACKOFF.toMillis()));
             }
         } catch (InterruptedException _) {

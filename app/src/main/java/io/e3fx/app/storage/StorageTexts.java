@@ -1,7 +1,7 @@
 package io.e3fx.app.storage;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.usage.Space;
@@ -11,7 +11,7 @@ import io.e3fx.text.Sizes;
 import java.util.Locale;
 
 /** The text of the Storage page. */
-record StorageTexts(Texts texts, ProblemTexts problems) {
+record StorageTexts(Texts texts, FailureMessages problems) {
 
     String get(String name, Object... arguments) {
         return texts.get("storage." + name, arguments);

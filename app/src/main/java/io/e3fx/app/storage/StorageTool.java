@@ -70,7 +70,7 @@ public final class StorageTool implements Tool {
             model.start();
         }
         StorageTexts texts =
-                new StorageTexts(page.context().texts(), page.context().sentences());
+                new StorageTexts(page.context().texts(), page.context().failureMessages());
         return new StorageView(model, isSnapshot, texts, name -> {
             Key key = Key.of(name, page.cluster().session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
@@ -80,7 +80,7 @@ public final class StorageTool implements Tool {
 
     private Node unsupported(CommandTable commands) {
         EmptyState empty = new EmptyState();
-        empty.say(
+        empty.display(
                 Icon.STORAGE,
                 page.text("storage.title"),
                 page.text("storage.v2"),

@@ -53,7 +53,7 @@ final class StorageView extends BorderPane {
         Nodes.shownWhen(summary, summary.textProperty().isNotEmpty());
         setTop(new VBox(new PageHeader(texts.get("title"), summary, status, progress, scan), problem));
         EmptyState empty = new EmptyState();
-        empty.say(Icon.STORAGE, texts.get("empty.title"), texts.get(isSnapshot ? "empty.file" : "empty.cluster"));
+        empty.display(Icon.STORAGE, texts.get("empty.title"), texts.get(isSnapshot ? "empty.file" : "empty.cluster"));
         setCenter(empty);
         model.usageProperty().subscribe(usage -> usage.ifPresent(this::show));
         model.stateProperty().subscribe(state -> show(state));

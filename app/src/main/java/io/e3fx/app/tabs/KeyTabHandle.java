@@ -24,7 +24,7 @@ final class KeyTabHandle extends HBox {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass PREVIEW = PseudoClass.getPseudoClass("preview");
-    private static final double LONGEST_TITLE = 180;
+    private static final double MAX_TITLE_WIDTH = 180;
 
     private final Key path;
     private final KeyTabsViewModel model;
@@ -42,7 +42,7 @@ final class KeyTabHandle extends HBox {
         this.texts = texts;
         getStyleClass().add("key-tab");
         setAccessibleRole(AccessibleRole.TAB_ITEM);
-        title.setMaxWidth(LONGEST_TITLE);
+        title.setMaxWidth(MAX_TITLE_WIDTH);
         title.setMnemonicParsing(false);
         Button close = Nodes.iconButton(
                 Icon.CLOSE, texts.get("tabs.close", path), () -> host.close(path::equals), Styles.SMALL);

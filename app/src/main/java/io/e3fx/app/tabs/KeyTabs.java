@@ -22,18 +22,18 @@ import java.util.stream.Stream;
 public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
 
     /** More tabs would be unmanageable. Beyond this limit, the least recently shown tab is closed. */
-    public static final int MOST_TABS = 30;
+    public static final int MAX_TABS = 30;
 
     /**
      * One tab.
      *
      * @param path the full path of the key or directory
      * @param isPinned whether the tab stays open when another key is shown
-     * @param shownAs the sequence number of its last activation
+     * @param lastShown the sequence number of its last activation
      */
-    public record Tab(Key path, boolean isPinned, long shownAs) {
+    public record Tab(Key path, boolean isPinned, long lastShown) {
         private Tab pinned() {
-            return new Tab(path, true, shownAs);
+            return new Tab(path, true, lastShown);
         }
     }
 
@@ -52,22 +52,22 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     /**
      * Shows the path in its existing tab, or else in the preview tab.
      *
-     * @param isKept the paths whose tabs are closed last when there are too many
+     * @param isProtected the paths whose tabs are closed last when there are too many
      */
-    KeyTabs show(Key path, Predicate<Key> isKept) {
+    KeyTabs show(Key path, Predicate<Key> isProtected) {
         List<Tab> next = new ArrayList<>(tabs);
         long number = lastShowing() + 1;
-        int own = place(tab -> tab.path().equals(path));
-        int preview = place(tab -> !tab.isPinned());
+        int own = index(tab -> tab.path().equals(path));
+        int preview = index(tab -> !tab.isPinned());
         if (own >= 0) {
             next.set(own, new Tab(path, next.get(own).isPinned(), number));
         } else if (preview >= 0) {
             next.set(preview, new Tab(path, false, number));
         } else {
-            int after = shown.map(now -> place(tab -> tab.path().equals(now))).orElse(-1);
+            int after = shown.map(now -> index(tab -> tab.path().equals(now))).orElse(-1);
             next.add(after < 0 ? next.size() : after + 1, new Tab(path, false, number));
         }
-        return new KeyTabs(next, Optional.of(path)).bounded(isKept);
+        return new KeyTabs(next, Optional.of(path)).bounded(isProtected);
     }
 
     /** Pins the path's tab, if it has one. */
@@ -84,17 +84,17 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         List<Tab> left = tabs.stream().filter(tab -> !isClosed.test(tab.path())).toList();
         Optional<Key> next = shown.filter(path -> !isClosed.test(path))
                 .or(() -> left.stream()
-                        .max(Comparator.comparingLong(Tab::shownAs))
+                        .max(Comparator.comparingLong(Tab::lastShown))
                         .map(Tab::path));
         return new KeyTabs(left, next);
     }
 
     /** Returns the pinned tabs to persist: the most recently shown ones, if there are too many. */
-    public OpenTabs staying() {
+    public OpenTabs pinnedTabs() {
         List<Tab> pinned = tabs.stream().filter(Tab::isPinned).toList();
         Set<Key> latest = pinned.stream()
-                .sorted(Comparator.comparingLong(Tab::shownAs).reversed())
-                .limit(OpenTabs.MOST_TABS)
+                .sorted(Comparator.comparingLong(Tab::lastShown).reversed())
+                .limit(OpenTabs.MAX_TABS)
                 .map(Tab::path)
                 .collect(Collectors.toSet());
         return new OpenTabs(
@@ -102,10 +102,10 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     /** Inserts saved tabs to the left of the open ones, up to the limit. The active tab does not change. */
-    KeyTabs withBefore(OpenTabs before) {
+    KeyTabs withRestored(OpenTabs before) {
         Stream<Tab> returning = before.paths().stream()
                 .filter(path -> tab(path).isEmpty())
-                .limit(Math.max(0, MOST_TABS - tabs.size()))
+                .limit(Math.max(0, MAX_TABS - tabs.size()))
                 .map(path -> new Tab(path, true, 0));
         KeyTabs next = new KeyTabs(Stream.concat(returning, tabs.stream()).toList(), shown);
         return before.paths().stream().reduce(next, KeyTabs::pin, (_, last) -> last);
@@ -113,7 +113,7 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
 
     /** Returns the path {@code distance} tabs to the right of the active one, wrapping around. */
     Optional<Key> neighbour(int distance) {
-        int now = shown.map(path -> place(tab -> tab.path().equals(path))).orElse(-1);
+        int now = shown.map(path -> index(tab -> tab.path().equals(path))).orElse(-1);
         return now < 0
                 ? Optional.empty()
                 : Optional.of(
@@ -151,12 +151,12 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
         return parts == 1 ? path.label() : end(path.parent(), parts - 1) + path.separator() + path.label();
     }
 
-    private KeyTabs bounded(Predicate<Key> isKept) {
-        if (tabs.size() <= MOST_TABS) {
+    private KeyTabs bounded(Predicate<Key> isProtected) {
+        if (tabs.size() <= MAX_TABS) {
             return this;
         }
         Comparator<Tab> order =
-                Comparator.comparing((Tab tab) -> isKept.test(tab.path())).thenComparingLong(Tab::shownAs);
+                Comparator.comparing((Tab tab) -> isProtected.test(tab.path())).thenComparingLong(Tab::lastShown);
         Optional<Tab> victim = tabs.stream()
                 .filter(tab -> !shown.equals(Optional.of(tab.path())))
                 .min(order);
@@ -164,13 +164,13 @@ public record KeyTabs(List<Tab> tabs, Optional<Key> shown) {
     }
 
     private long lastShowing() {
-        return tabs.stream().mapToLong(Tab::shownAs).max().orElse(0);
+        return tabs.stream().mapToLong(Tab::lastShown).max().orElse(0);
     }
 
-    private int place(Predicate<Tab> isIt) {
-        for (int place = 0; place < tabs.size(); place++) {
-            if (isIt.test(tabs.get(place))) {
-                return place;
+    private int index(Predicate<Tab> matches) {
+        for (int index = 0; index < tabs.size(); index++) {
+            if (matches.test(tabs.get(index))) {
+                return index;
             }
         }
         return -1;

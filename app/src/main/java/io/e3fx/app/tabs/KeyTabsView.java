@@ -169,9 +169,9 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
     /** Lets a vertical mouse wheel scroll the strip too. */
     private void scrolled(ScrollEvent turn) {
         double hidden = strip.getWidth() - scroll.getViewportBounds().getWidth();
-        double way = turn.getDeltaX() == 0 ? turn.getDeltaY() : turn.getDeltaX();
+        double scrollDelta = turn.getDeltaX() == 0 ? turn.getDeltaY() : turn.getDeltaX();
         if (hidden > 0) {
-            scroll.setHvalue(Math.clamp(scroll.getHvalue() - way / hidden, 0, 1));
+            scroll.setHvalue(Math.clamp(scroll.getHvalue() - scrollDelta / hidden, 0, 1));
         }
         turn.consume();
     }

@@ -54,10 +54,10 @@ public final class KeyTabsViewModel {
      *
      * @param first the path shown when a cluster is opened; its preview tab is closed in favour of the saved one
      */
-    public void openAgain(OpenTabs before, Key first) {
+    public void reopen(OpenTabs before, Key first) {
         boolean isUntouched =
                 tabs.get().tabs().stream().allMatch(tab -> tab.path().equals(first) && !tab.isPinned());
-        set(tabs.get().withBefore(before));
+        set(tabs.get().withRestored(before));
         if (isUntouched && before.shown().isPresent()) {
             show(before.shown().get());
             close(path -> path.equals(first) && !before.paths().contains(first));

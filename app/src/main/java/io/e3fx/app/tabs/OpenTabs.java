@@ -14,16 +14,16 @@ import java.util.Set;
 public record OpenTabs(List<Key> paths, Optional<Key> shown) {
 
     /** Each tab costs a request when the cluster is reopened, and takes space in the strip. */
-    public static final int MOST_TABS = 20;
+    public static final int MAX_TABS = 20;
 
     /** Paths are stored in the settings, which are read in full before the window appears. */
-    public static final int LONGEST_PATH = 1_000;
+    public static final int MAX_PATH_BYTES = 1_000;
 
     public OpenTabs {
         paths = paths.stream()
-                .filter(path -> path.bytes().size() <= LONGEST_PATH)
+                .filter(path -> path.bytes().size() <= MAX_PATH_BYTES)
                 .distinct()
-                .limit(MOST_TABS)
+                .limit(MAX_TABS)
                 .toList();
         shown = shown.filter(paths::contains);
     }

@@ -27,12 +27,12 @@ public final class RestoredDrafts implements Drafts.Listener {
     }
 
     @Override
-    public void warn(Drafts.Trouble trouble) {
+    public void warn(Drafts.StorageError storageError) {
         page.host()
                 .warn(
-                        switch (trouble) {
-                            case Drafts.Trouble.NotWritten(String problem) -> page.text("drafts.notKept", problem);
-                            case Drafts.Trouble.NoRoom(List<Key> keys) ->
+                        switch (storageError) {
+                            case Drafts.StorageError.NotWritten(String problem) -> page.text("drafts.notKept", problem);
+                            case Drafts.StorageError.LimitExceeded(List<Key> keys) ->
                                 page.text("drafts.noRoom", keys.size(), keys.getFirst());
                         });
     }
@@ -43,7 +43,7 @@ public final class RestoredDrafts implements Drafts.Listener {
     }
 
     @Override
-    public void damaged(int count) {
+    public void corrupt(int count) {
         page.host()
                 .warn(page.text("drafts.damaged", count, page.context().drafts().home()));
     }

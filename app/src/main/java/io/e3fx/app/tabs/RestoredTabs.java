@@ -22,7 +22,7 @@ public final class RestoredTabs {
     private final Background background;
     private final Key first;
     private Subscription remembering = Subscription.EMPTY;
-    private boolean isOver;
+    private boolean isClosed;
 
     /**
      * Creates an instance without opening any tabs.
@@ -39,17 +39,17 @@ public final class RestoredTabs {
     /** Opens the saved tabs, then reports each change to {@code remember}. */
     public void open(OpenTabs before, Consumer<OpenTabs> remember) {
         var _ = background.runInterruptibly(() -> gone(before), gone -> {
-            if (isOver) {
+            if (isClosed) {
                 return;
             }
-            tabs.openAgain(before.without(gone), first);
-            remembering = tabs.tabsProperty().subscribe(now -> remember.accept(now.staying()));
+            tabs.reopen(before.without(gone), first);
+            remembering = tabs.tabsProperty().subscribe(now -> remember.accept(now.pinnedTabs()));
         });
     }
 
     /** Stops saving the open tabs. */
     public void close() {
-        isOver = true;
+        isClosed = true;
         remembering.unsubscribe();
     }
 
@@ -66,30 +66,30 @@ public final class RestoredTabs {
 
     private boolean isGone(Key path) throws InterruptedException {
         try {
-            return access.list(path, new Glance()).node().isEmpty();
-        } catch (Seen | EtcdException _) {
+            return access.list(path, new ExistenceProbe()).node().isEmpty();
+        } catch (ChildFoundException | EtcdException _) {
             return false;
         }
     }
 
     /** Aborts a listing at the first child, which proves that the directory exists. The full listing could be huge. */
-    private static final class Glance implements Listing {
+    private static final class ExistenceProbe implements Listing {
         @Override
         public void begin() {}
 
         @Override
         public void child(KeyNode child) {
-            throw new Seen();
+            throw new ChildFoundException();
         }
 
         @Override
         public void received(long bytes) {}
     }
 
-    private static final class Seen extends RuntimeException {
+    private static final class ChildFoundException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Seen() {
+        ChildFoundException() {
             super("seen", null, false, false);
         }
     }

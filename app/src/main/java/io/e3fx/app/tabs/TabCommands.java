@@ -29,7 +29,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     private final PageHost host;
     private final KeyTabsView view;
     private Runnable focusContent = () -> {};
-    private boolean isDraftTold;
+    private boolean isDraftNoticeShown;
 
     public TabCommands(Page page, KeyTabsViewModel tabs) {
         this.cluster = page.cluster();
@@ -51,7 +51,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
      */
     public void register(CommandTable table, Node page, Runnable focusContent) {
         this.focusContent = focusContent;
-        table.on(AppCommand.OPEN_IN_TAB, this::openChosen)
+        table.on(AppCommand.OPEN_IN_TAB, this::openSelected)
                 .on(AppCommand.NEXT_TAB, tabs::next)
                 .on(AppCommand.PREVIOUS_TAB, tabs::previous);
         page.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
@@ -78,15 +78,15 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     @Override
     public void close(Predicate<Key> isClosed) {
         Set<Key> keys = cluster.editor().draftKeys();
-        List<Key> kept =
+        List<Key> withDrafts =
                 tabs.paths().stream().filter(isClosed).filter(keys::contains).toList();
         tabs.close(isClosed);
-        if (!kept.isEmpty() && !isDraftTold) {
-            isDraftTold = true;
+        if (!withDrafts.isEmpty() && !isDraftNoticeShown) {
+            isDraftNoticeShown = true;
             host.toast(
-                    kept.size() == 1
-                            ? texts.get("tabs.draftKept", kept.getFirst())
-                            : texts.get("tabs.draftsKept", kept.size()));
+                    withDrafts.size() == 1
+                            ? texts.get("tabs.draftKept", withDrafts.getFirst())
+                            : texts.get("tabs.draftsKept", withDrafts.size()));
         }
     }
 
@@ -110,7 +110,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
         focusContent.run();
     }
 
-    private void openChosen() {
+    private void openSelected() {
         cluster.keys().selectedProperty().get().ifPresent(this::open);
     }
 

@@ -35,7 +35,7 @@ public final class TabsSync {
 
     private void show(KeyTabs now) {
         editor.keepOpen(tabs.paths());
-        editor.choose(now.shown());
+        editor.select(now.shown());
         if (!now.shown().equals(keys.selectedProperty().get())) {
             now.shown().ifPresentOrElse(keys::reveal, () -> keys.select(Optional.empty()));
         }

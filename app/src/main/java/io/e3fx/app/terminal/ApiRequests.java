@@ -1,6 +1,6 @@
 package io.e3fx.app.terminal;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public record ApiRequests(ApiVersion api) {
 
     /** The requests of this connection's API. */
-    public static ApiRequests to(ClusterAccess access) {
+    public static ApiRequests to(ConnectionSettings access) {
         return new ApiRequests(access.api());
     }
 

@@ -31,7 +31,7 @@ public final class CurlLine {
          *
          * @param what the offending part of the command
          */
-        record Wrong(Reason reason, String what) implements Result {}
+        record Invalid(Reason reason, String what) implements Result {}
     }
 
     /** A part of the command that is ignored, because the request uses the tab's connection. */
@@ -65,7 +65,7 @@ public final class CurlLine {
     }
 
     /** Longer than any value that a member accepts. */
-    static final int LONGEST = 4 << 20;
+    static final int MAX_LENGTH = 4 << 20;
 
     /** Matches curl, optionally with a path and preceded by a shell prompt or another program. */
     private static final Pattern CURL =
@@ -117,14 +117,14 @@ public final class CurlLine {
     }
 
     public static Result parse(String line) {
-        if (line.length() > LONGEST) {
-            return new Result.Wrong(Reason.TOO_LONG, "");
+        if (line.length() > MAX_LENGTH) {
+            return new Result.Invalid(Reason.TOO_LONG, "");
         }
         try {
             String stripped = line.strip();
             Matcher curl = CURL.matcher(stripped);
             if (!curl.lookingAt()) {
-                return new Result.Wrong(stripped.isEmpty() ? Reason.EMPTY : Reason.NOT_CURL, "");
+                return new Result.Invalid(stripped.isEmpty() ? Reason.EMPTY : Reason.NOT_CURL, "");
             }
             ShellWords.Command command = ShellWords.split(stripped.substring(curl.end()));
             CurlLine reader = new CurlLine(new ArrayList<>(command.words()));
@@ -132,14 +132,14 @@ public final class CurlLine {
                 reader.notes.add(Note.OUTPUT);
             }
             return reader.read();
-        } catch (ShellWords.NotWordsException e) {
-            return new Result.Wrong(Reason.SHELL, String.valueOf(e.getMessage()));
-        } catch (WrongException e) {
-            return e.wrong;
+        } catch (ShellWords.UnsupportedSyntaxException e) {
+            return new Result.Invalid(Reason.SHELL, String.valueOf(e.getMessage()));
+        } catch (InvalidCommandException e) {
+            return e.invalid;
         }
     }
 
-    private Result read() throws WrongException {
+    private Result read() throws InvalidCommandException {
         while (at < words.size()) {
             String word = words.get(at++);
             if (word.startsWith("--") && word.length() > 2) {
@@ -154,7 +154,7 @@ public final class CurlLine {
     }
 
     /** Parses combined short options, of which the last may have a value: {@code -sLXPUT}. */
-    private void shortOptions(String word) throws WrongException {
+    private void shortOptions(String word) throws InvalidCommandException {
         for (int i = 1; i < word.length(); i++) {
             char letter = word.charAt(i);
             if (NO_VALUE_SHORT.indexOf(letter) >= 0) {
@@ -177,13 +177,13 @@ public final class CurlLine {
         }
     }
 
-    private void option(String name) throws WrongException {
+    private void option(String name) throws InvalidCommandException {
         switch (name) {
             case "-X", "--request" -> method = Optional.of(value(name));
             case "-d", "--data", "--data-ascii", "--data-binary" -> {
                 String text = value(name);
                 if (text.startsWith("@")) {
-                    throw wrong(Reason.FILE, text);
+                    throw invalid(Reason.FILE, text);
                 }
                 data.add(text);
             }
@@ -205,20 +205,20 @@ public final class CurlLine {
                 } else if (OUTPUT.contains(name)) {
                     ignored(name, Note.OUTPUT);
                 } else if (!FLAGS.contains(name)) {
-                    throw wrong(Reason.UNKNOWN_OPTION, name);
+                    throw invalid(Reason.UNKNOWN_OPTION, name);
                 }
             }
         }
     }
 
-    private void ignored(String name, Note note) throws WrongException {
+    private void ignored(String name, Note note) throws InvalidCommandException {
         value(name);
         notes.add(note);
     }
 
-    private String value(String name) throws WrongException {
+    private String value(String name) throws InvalidCommandException {
         if (at >= words.size()) {
-            throw wrong(Reason.VALUE_MISSING, name);
+            throw invalid(Reason.VALUE_MISSING, name);
         }
         return words.get(at++);
     }
@@ -237,26 +237,26 @@ public final class CurlLine {
     /**
      * Accepts {@code content}, {@code =content} and {@code name=content}. Rejects the at-sign forms, which read a file.
      */
-    private static String urlencoded(String text) throws WrongException {
+    private static String urlencoded(String text) throws InvalidCommandException {
         int equals = text.indexOf('=');
         int file = text.indexOf('@');
         if (file >= 0 && equals < 0) {
-            throw wrong(Reason.FILE, text);
+            throw invalid(Reason.FILE, text);
         }
         String name = equals <= 0 ? "" : text.substring(0, equals + 1);
         String content = equals < 0 ? text : text.substring(equals + 1);
         return name + URLEncoder.encode(content, StandardCharsets.UTF_8);
     }
 
-    private void takeUrl(String word) throws WrongException {
+    private void takeUrl(String word) throws InvalidCommandException {
         if (url.isPresent()) {
-            throw wrong(Reason.MORE_URLS, word);
+            throw invalid(Reason.MORE_URLS, word);
         }
         url = Optional.of(word);
     }
 
-    private Result request() throws WrongException {
-        String text = url.orElseThrow(() -> wrong(Reason.NO_URL, ""));
+    private Result request() throws InvalidCommandException {
+        String text = url.orElseThrow(() -> invalid(Reason.NO_URL, ""));
         int scheme = text.indexOf("://");
         String rest = scheme < 0 ? text : text.substring(scheme + 3);
         int fragment = rest.indexOf('#');
@@ -269,7 +269,7 @@ public final class CurlLine {
             authority = authority.substring(authority.lastIndexOf('@') + 1);
         }
         if (!target.matches("/v[23]/.*") && !target.equals("/version") && !target.equals("/health")) {
-            throw wrong(Reason.NOT_ETCD, target);
+            throw invalid(Reason.NOT_ETCD, target);
         }
         String body = String.join("&", data);
         boolean goesIntoUrl = isGet && !data.isEmpty();
@@ -277,10 +277,10 @@ public final class CurlLine {
             target += (target.contains("?") ? "&" : "?") + body;
         }
         boolean hasBody = !data.isEmpty() && !goesIntoUrl;
-        String usual = isHead ? "HEAD" : hasBody ? "POST" : "GET";
+        String defaultMethod = isHead ? "HEAD" : hasBody ? "POST" : "GET";
         try {
             RawRequest request = RawRequest.parse(
-                    method.orElse(usual), target, hasBody && !isJson ? Optional.of(body) : Optional.empty());
+                    method.orElse(defaultMethod), target, hasBody && !isJson ? Optional.of(body) : Optional.empty());
             if (hasBody && isJson) {
                 request = new RawRequest(
                         request.method(), request.path(), request.query(), Optional.of(new RawRequest.Body.Json(body)));
@@ -289,26 +289,26 @@ public final class CurlLine {
         } catch (IllegalArgumentException e) {
             String given = method.orElse("");
             if (!given.isEmpty() && !given.matches("(?i)get|head|put|post|delete")) {
-                throw wrong(Reason.METHOD, given);
+                throw invalid(Reason.METHOD, given);
             }
             Matcher percent = LONE_PERCENT.matcher(target + "&" + body);
-            throw percent.find() ? wrong(Reason.PERCENT, percent.group()) : wrong(Reason.NOT_TEXT, target);
+            throw percent.find() ? invalid(Reason.PERCENT, percent.group()) : invalid(Reason.NOT_TEXT, target);
         }
     }
 
-    private static WrongException wrong(Reason reason, String what) {
-        return new WrongException(new Result.Wrong(reason, what));
+    private static InvalidCommandException invalid(Reason reason, String what) {
+        return new InvalidCommandException(new Result.Invalid(reason, what));
     }
 
     /** Aborts parsing. */
-    private static final class WrongException extends Exception {
+    private static final class InvalidCommandException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final transient Result.Wrong wrong;
+        private final transient Result.Invalid invalid;
 
-        WrongException(Result.Wrong wrong) {
-            super(wrong.toString());
-            this.wrong = wrong;
+        InvalidCommandException(Result.Invalid invalid) {
+            super(invalid.toString());
+            this.invalid = invalid;
         }
     }
 }

@@ -83,8 +83,8 @@ public final class EtcdctlCommand {
             }
         }
         // The client's AuthCodec sends "roles" only for an existing user.
-        boolean isThere = change.fields().containsKey("roles");
-        return Optional.of(with(words("user", isThere ? "passwd" : "add"), name));
+        boolean exists = change.fields().containsKey("roles");
+        return Optional.of(with(words("user", exists ? "passwd" : "add"), name));
     }
 
     /** etcdctl accepts only one path per command. */

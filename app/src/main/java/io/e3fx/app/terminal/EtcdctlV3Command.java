@@ -35,23 +35,23 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     /** Translates a request; empty if etcdctl has no equivalent. */
     static Optional<EtcdctlV3Command> of(RawRequest request) {
         try {
-            JsonObject question = JsonObject.parse(request.bodyText().orElse("{}"));
+            JsonObject body = JsonObject.parse(request.bodyText().orElse("{}"));
             return switch (request.path()) {
-                case "/v3/kv/range" -> Optional.of(alone(get(question)));
-                case "/v3/kv/put" -> Optional.of(alone(put(question)));
-                case "/v3/kv/deleterange" -> Optional.of(alone(delete(question)));
-                case "/v3/kv/txn" -> transaction(question);
-                case "/v3/watch" -> watch(question.object("create_request"));
+                case "/v3/kv/range" -> Optional.of(single(get(body)));
+                case "/v3/kv/put" -> Optional.of(single(put(body)));
+                case "/v3/kv/deleterange" -> Optional.of(single(delete(body)));
+                case "/v3/kv/txn" -> transaction(body);
+                case "/v3/watch" -> watch(body.object("create_request"));
                 case "/v3/cluster/member/list" -> plain("member", "list");
-                case "/v3/kv/compaction" -> plain("compaction", Long.toString(question.number("revision")));
+                case "/v3/kv/compaction" -> plain("compaction", Long.toString(body.number("revision")));
                 case "/v3/maintenance/status" -> plain("endpoint", "status");
                 case "/v3/maintenance/defragment" -> plain("defrag");
                 case "/v3/maintenance/snapshot" -> plain("snapshot", "save", "snapshot.db");
-                case "/v3/maintenance/transfer-leadership" -> plain("move-leader", hex(question.number("targetID")));
-                case "/v3/lease/grant" -> plain("lease", "grant", Long.toString(question.number("TTL")));
-                case "/v3/lease/revoke" -> plain("lease", "revoke", hex(question.number("ID")));
-                case "/v3/lease/timetolive" -> plain("lease", "timetolive", hex(question.number("ID")));
-                default -> accounts(request.path(), question);
+                case "/v3/maintenance/transfer-leadership" -> plain("move-leader", hex(body.number("targetID")));
+                case "/v3/lease/grant" -> plain("lease", "grant", Long.toString(body.number("TTL")));
+                case "/v3/lease/revoke" -> plain("lease", "revoke", hex(body.number("ID")));
+                case "/v3/lease/timetolive" -> plain("lease", "timetolive", hex(body.number("ID")));
+                default -> accounts(request.path(), body);
             };
         } catch (IOException | IllegalArgumentException _) {
             return Optional.empty();
@@ -59,9 +59,9 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     }
 
     /** Translates user, role and auth requests. etcdctl prompts for new passwords itself. */
-    private static Optional<EtcdctlV3Command> accounts(String path, JsonObject question) {
-        String name = question.text("name");
-        String role = question.text("role");
+    private static Optional<EtcdctlV3Command> accounts(String path, JsonObject body) {
+        String name = body.text("name");
+        String role = body.text("role");
         return switch (path) {
             case "/v3/auth/enable" -> plain("auth", "enable");
             case "/v3/auth/disable" -> plain("auth", "disable");
@@ -70,18 +70,18 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
             case "/v3/auth/user/add" -> plain("user", "add", name);
             case "/v3/auth/user/changepw" -> plain("user", "passwd", name);
             case "/v3/auth/user/delete" -> plain("user", "delete", name);
-            case "/v3/auth/user/grant" -> plain("user", "grant-role", question.text("user"), role);
+            case "/v3/auth/user/grant" -> plain("user", "grant-role", body.text("user"), role);
             case "/v3/auth/user/revoke" -> plain("user", "revoke-role", name, role);
             case "/v3/auth/role/list" -> plain("role", "list");
             case "/v3/auth/role/get" -> plain("role", "get", role);
             case "/v3/auth/role/add" -> plain("role", "add", name);
             case "/v3/auth/role/delete" -> plain("role", "delete", role);
             case "/v3/auth/role/grant" -> {
-                JsonObject permission = question.object("perm");
+                JsonObject permission = body.object("perm");
                 String type = permission.text("permType");
                 yield permission(permission, "grant-permission", name, type.isEmpty() ? "READ" : type);
             }
-            case "/v3/auth/role/revoke" -> permission(question, "revoke-permission", role);
+            case "/v3/auth/role/revoke" -> permission(body, "revoke-permission", role);
             default -> Optional.empty();
         };
     }
@@ -132,7 +132,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         }
     }
 
-    private static EtcdctlV3Command alone(Operation operation) {
+    private static EtcdctlV3Command single(Operation operation) {
         return operation.isText()
                 ? new EtcdctlV3Command(operation.words(), List.of())
                 : transaction(List.of(), List.of(operation), List.of());
@@ -189,7 +189,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
             options.add("--prefix");
             return List.of(new byte[0]);
         }
-        if (isOpen || Arrays.equals(end, behind(key))) {
+        if (isOpen || Arrays.equals(end, prefixEnd(key))) {
             options.add(isOpen ? "--from-key" : "--prefix");
             return List.of(key);
         }
@@ -197,7 +197,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     }
 
     /** The first key after all keys with this prefix. */
-    private static byte[] behind(byte[] prefix) {
+    private static byte[] prefixEnd(byte[] prefix) {
         int last = prefix.length - 1;
         while (last >= 0 && (prefix[last] & LAST_BYTE) == LAST_BYTE) {
             last--;

@@ -1,6 +1,6 @@
 package io.e3fx.app.terminal;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Secrets;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.launcher.cli.eject.Quoting;
@@ -50,11 +50,11 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     /** Creates a formatter for one member, with the connection's settings. */
-    public static RequestText to(ClusterAccess access, Endpoint endpoint) {
+    public static RequestText to(ConnectionSettings access, Endpoint endpoint) {
         return new RequestText(
                 endpoint,
                 access.credentials().map(Credentials::user),
-                access.tls().map(ClusterAccess.Tls::files),
+                access.tls().map(ConnectionSettings.Tls::files),
                 access.sshHost());
     }
 

@@ -29,7 +29,7 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
         String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";
         StringBuilder steps = new StringBuilder();
         user.ifPresent(name -> steps.append("TOKEN=$({ ")
-                .append(askPassword(name))
+                .append(promptForPassword(name))
                 .append("; } | sed ")
                 .append(Quoting.sh(credentials(name)))
                 .append(" | %s %s/auth/authenticate".formatted(post, url))
@@ -61,11 +61,11 @@ public record ShellSteps(RawRequest request, Optional<String> user) {
         }
         boolean isAsked = user.isPresent() && (isGranted || !command.input().isEmpty());
         return isAsked
-                ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)".formatted(askPassword(user.get()), line)
+                ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)".formatted(promptForPassword(user.get()), line)
                 : line;
     }
 
-    private static String askPassword(String user) {
+    private static String promptForPassword(String user) {
         return "printf %s >&2; stty -echo; head -n 1; stty echo; echo >&2"
                 .formatted(Quoting.sh("Password of " + user.replace("%", "%%") + ": "));
     }

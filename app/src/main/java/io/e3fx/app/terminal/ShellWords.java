@@ -18,10 +18,10 @@ public final class ShellWords {
     record Command(List<String> words, boolean isRedirected) {}
 
     /** Thrown when the line uses shell syntax beyond plain words and quoting. */
-    static final class NotWordsException extends Exception {
+    static final class UnsupportedSyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        NotWordsException(String what) {
+        UnsupportedSyntaxException(String what) {
             super(what);
         }
     }
@@ -45,13 +45,13 @@ public final class ShellWords {
     /**
      * Returns the first command of the line, ignoring everything after a pipe.
      *
-     * @throws NotWordsException with the unsupported metacharacter or the unterminated quote as its message
+     * @throws UnsupportedSyntaxException with the unsupported metacharacter or the unterminated quote as its message
      */
-    static Command split(String line) throws NotWordsException {
+    static Command split(String line) throws UnsupportedSyntaxException {
         return new ShellWords(line).split();
     }
 
-    private Command split() throws NotWordsException {
+    private Command split() throws UnsupportedSyntaxException {
         while (at < line.length() && !isPipe()) {
             char c = line.charAt(at++);
             switch (c) {
@@ -62,7 +62,7 @@ public final class ShellWords {
                 case '>' -> redirect();
                 default -> {
                     if (SPECIAL.indexOf(c) >= 0 && !(c == '&' && isInsideWord())) {
-                        throw new NotWordsException(String.valueOf(c));
+                        throw new UnsupportedSyntaxException(String.valueOf(c));
                     }
                     add(c);
                 }
@@ -96,17 +96,17 @@ public final class ShellWords {
         return isInWord && at < line.length() && " \t\r\n&|;>".indexOf(line.charAt(at)) < 0;
     }
 
-    private void singleQuotes() throws NotWordsException {
+    private void singleQuotes() throws UnsupportedSyntaxException {
         int end = line.indexOf('\'', at);
         if (end < 0) {
-            throw new NotWordsException("'");
+            throw new UnsupportedSyntaxException("'");
         }
         isInWord = true;
         word.append(line, at, end);
         at = end + 1;
     }
 
-    private void doubleQuotes() throws NotWordsException {
+    private void doubleQuotes() throws UnsupportedSyntaxException {
         isInWord = true;
         while (at < line.length()) {
             char c = line.charAt(at++);
@@ -114,7 +114,7 @@ public final class ShellWords {
                 return;
             }
             if (c == '$' || c == '`') {
-                throw new NotWordsException(String.valueOf(c));
+                throw new UnsupportedSyntaxException(String.valueOf(c));
             }
             if (c == '\\' && at < line.length()) {
                 char next = line.charAt(at++);
@@ -127,7 +127,7 @@ public final class ShellWords {
                 word.append(c);
             }
         }
-        throw new NotWordsException("\"");
+        throw new UnsupportedSyntaxException("\"");
     }
 
     /** Handles an escape or a line continuation, skipping a pasted shell prompt on the next line. */

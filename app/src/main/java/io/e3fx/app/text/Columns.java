@@ -47,7 +47,7 @@ final class Columns {
     }
 
     /** Returns the offset of the character in the given column, or the row's end if the row is shorter. */
-    static int place(String text, int rowStart, int rowEnd, int column) {
+    static int offsetAt(String text, int rowStart, int rowEnd, int column) {
         int now = 0;
         int at = rowStart;
         while (at < rowEnd) {

@@ -1,6 +1,6 @@
 package io.e3fx.app.text;
 
-import io.e3fx.app.fx.Ticking;
+import io.e3fx.app.fx.Ticker;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import javafx.scene.Node;
@@ -11,12 +11,12 @@ final class CursorBlink {
     private static final Duration HALF = Duration.ofMillis(530);
 
     private final Node caret;
-    private final Ticking blinking;
+    private final Ticker blinking;
 
     CursorBlink(Node caret) {
         this.caret = caret;
         caret.setVisible(false);
-        blinking = new Ticking(Scheduler.SYSTEM, HALF, () -> caret.setVisible(!caret.isVisible()));
+        blinking = new Ticker(Scheduler.SYSTEM, HALF, () -> caret.setVisible(!caret.isVisible()));
     }
 
     /** Shows the cursor, steady or blinking, or hides it. */

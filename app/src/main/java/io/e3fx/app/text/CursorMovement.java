@@ -6,43 +6,43 @@ import java.text.BreakIterator;
 final class CursorMovement {
 
     /** The number of chars examined next to the cursor; grapheme clusters are assumed to be no longer. */
-    private static final int AROUND = 64;
+    private static final int MAX_GRAPHEME_CHARS = 64;
 
     private CursorMovement() {}
 
     /** Returns the offset after the next character. A line terminator counts as one character. */
-    static int next(String text, int place) {
-        if (place >= text.length()) {
+    static int next(String text, int offset) {
+        if (offset >= text.length()) {
             return text.length();
         }
-        if (text.startsWith("\r\n", place)) {
-            return place + 2;
+        if (text.startsWith("\r\n", offset)) {
+            return offset + 2;
         }
-        int end = Math.min(text.length(), place + AROUND);
+        int end = Math.min(text.length(), offset + MAX_GRAPHEME_CHARS);
         BreakIterator characters = BreakIterator.getCharacterInstance();
-        characters.setText(text.substring(place, end));
+        characters.setText(text.substring(offset, end));
         int next = characters.following(0);
-        return next == BreakIterator.DONE ? end : place + next;
+        return next == BreakIterator.DONE ? end : offset + next;
     }
 
     /** Returns the offset of the previous character. */
-    static int previous(String text, int place) {
-        if (place <= 0) {
+    static int previous(String text, int offset) {
+        if (offset <= 0) {
             return 0;
         }
-        if (place > 1 && text.startsWith("\r\n", place - 2)) {
-            return place - 2;
+        if (offset > 1 && text.startsWith("\r\n", offset - 2)) {
+            return offset - 2;
         }
-        int start = Math.max(0, place - AROUND);
+        int start = Math.max(0, offset - MAX_GRAPHEME_CHARS);
         BreakIterator characters = BreakIterator.getCharacterInstance();
-        characters.setText(text.substring(start, place));
-        int previous = characters.preceding(place - start);
+        characters.setText(text.substring(start, offset));
+        int previous = characters.preceding(offset - start);
         return previous == BreakIterator.DONE ? start : start + previous;
     }
 
     /** Returns the end of the current or next word. */
-    static int nextWord(String text, int place) {
-        int at = place;
+    static int nextWord(String text, int offset) {
+        int at = offset;
         if (at < text.length() && kind(text.charAt(at)) == Kind.LINE_END) {
             return next(text, at);
         }
@@ -57,8 +57,8 @@ final class CursorMovement {
     }
 
     /** Returns the start of the current or previous word. */
-    static int previousWord(String text, int place) {
-        int at = place;
+    static int previousWord(String text, int offset) {
+        int at = offset;
         if (at > 0 && kind(text.charAt(at - 1)) == Kind.LINE_END) {
             return previous(text, at);
         }
@@ -73,8 +73,8 @@ final class CursorMovement {
     }
 
     /** Returns the start of the run of same-class characters at the offset. */
-    static int wordStart(String text, int place) {
-        int at = place;
+    static int wordStart(String text, int offset) {
+        int at = offset;
         while (at > 0 && at < text.length() && kind(text.charAt(at - 1)) == kind(text.charAt(at))) {
             at--;
         }
@@ -82,9 +82,9 @@ final class CursorMovement {
     }
 
     /** Returns the end of the run of same-class characters at the offset. */
-    static int wordEnd(String text, int place) {
-        int at = place;
-        while (at < text.length() && kind(text.charAt(at)) == kind(text.charAt(place))) {
+    static int wordEnd(String text, int offset) {
+        int at = offset;
+        while (at < text.length() && kind(text.charAt(at)) == kind(text.charAt(offset))) {
             at++;
         }
         return at;

@@ -9,13 +9,13 @@ public record Edit(int at, String removed, String inserted) {
 
     /** Returns the edit that turns one text into the other, excluding their common prefix and suffix. */
     public static Edit between(String before, String after) {
-        int most = Math.min(before.length(), after.length());
+        int maxLength = Math.min(before.length(), after.length());
         int head = 0;
-        while (head < most && before.charAt(head) == after.charAt(head)) {
+        while (head < maxLength && before.charAt(head) == after.charAt(head)) {
             head++;
         }
         int tail = 0;
-        while (tail < most - head
+        while (tail < maxLength - head
                 && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
             tail++;
         }

@@ -47,7 +47,7 @@ final class InputMethods implements InputMethodRequests {
     @Override
     public int getLocationOffset(int x, int y) {
         Point2D point = view.screenToLocal(x, y);
-        return point == null ? 0 : view.placeAt(point.getX(), point.getY());
+        return point == null ? 0 : view.offsetAt(point.getX(), point.getY());
     }
 
     @Override
@@ -57,6 +57,6 @@ final class InputMethods implements InputMethodRequests {
 
     @Override
     public String getSelectedText() {
-        return buffer.stateProperty().get().chosen();
+        return buffer.stateProperty().get().selectedText();
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.app.text;
 
-import io.e3fx.app.text.RowLook.Run;
+import io.e3fx.app.text.RowContent.Run;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Point2D;
@@ -25,43 +25,43 @@ final class RowView extends Pane {
     private final Text number = new Text();
     private final Path found = new Path();
     private final Path current = new Path();
-    private final Path chosen = new Path();
+    private final Path selection = new Path();
     private final TextFlow flow = new TextFlow();
-    private Optional<RowLook> look = Optional.empty();
+    private Optional<RowContent> content = Optional.empty();
 
     RowView() {
         number.getStyleClass().addAll("text", "line-number");
         found.getStyleClass().add("found");
         current.getStyleClass().add("found-current");
-        chosen.getStyleClass().add("selection");
+        selection.getStyleClass().add("selection");
         flow.setTabSize(Columns.TAB);
-        for (Path path : List.of(found, current, chosen)) {
+        for (Path path : List.of(found, current, selection)) {
             path.setManaged(false);
         }
         flow.setManaged(false);
         number.setManaged(false);
         setManaged(false);
         setMouseTransparent(true);
-        getChildren().addAll(found, chosen, current, number, flow);
+        getChildren().addAll(found, selection, current, number, flow);
     }
 
     /** Returns the number of runs that must be laid out to show this content. */
-    int work(RowLook next) {
-        return look.filter(next::equals).isPresent() ? 0 : next.runs().size();
+    int work(RowContent next) {
+        return content.filter(next::equals).isPresent() ? 0 : next.runs().size();
     }
 
     /**
      * Returns a cheap substitute: the current content if its text is the same, otherwise the new content without
      * colours.
      */
-    RowLook without(RowLook next) {
-        return look.filter(next::saysTheSame).orElseGet(next::plain);
+    RowContent fallback(RowContent next) {
+        return content.filter(next::hasSameText).orElseGet(next::plain);
     }
 
     /** Shows the content. The text starts at {@code textX}, and the line number ends at {@code numberX}. */
-    void show(RowLook next, FontMetrics metrics, double numberX, double textX) {
-        if (look.filter(next::equals).isEmpty()) {
-            look = Optional.of(next);
+    void show(RowContent next, FontMetrics metrics, double numberX, double textX) {
+        if (content.filter(next::equals).isEmpty()) {
+            content = Optional.of(next);
             number.setText(next.number());
             setRuns(next.runs());
             // The measurements below need the fonts, which come from the stylesheets.
@@ -73,14 +73,14 @@ final class RowView extends Pane {
         double x = textX + next.column() * metrics.charWidth();
         double y = (metrics.rowHeight() - metrics.textHeight()) / 2;
         flow.resizeRelocate(Math.floor(x), y, NEVER_WRAPS, metrics.textHeight());
-        for (Path path : List.of(found, current, chosen)) {
+        for (Path path : List.of(found, current, selection)) {
             path.setTranslateX(Math.floor(x));
         }
     }
 
     /** Clears the selection and search highlights. */
     void clearMarks() {
-        for (Path path : List.of(found, current, chosen)) {
+        for (Path path : List.of(found, current, selection)) {
             if (!path.getElements().isEmpty()) {
                 path.getElements().clear();
             }
@@ -88,11 +88,11 @@ final class RowView extends Pane {
     }
 
     /** Highlights the selection, extending past the end of the row if the line terminator is selected too. */
-    void choose(int from, int to, boolean withEnd, FontMetrics metrics) {
-        mark(chosen, from, to, metrics);
+    void select(int from, int to, boolean withEnd, FontMetrics metrics) {
+        mark(selection, from, to, metrics);
         if (withEnd) {
-            double x = x(place().orElse(0) + length(), metrics) - flow.getLayoutX();
-            addBox(chosen, x, x + metrics.charWidth() * 0.6, metrics);
+            double x = x(offset().orElse(0) + length(), metrics) - flow.getLayoutX();
+            addBox(selection, x, x + metrics.charWidth() * 0.6, metrics);
         }
     }
 
@@ -102,8 +102,8 @@ final class RowView extends Pane {
     }
 
     /** Returns the x coordinate of a text offset. */
-    double x(int place, FontMetrics metrics) {
-        int at = Math.clamp(place - place().orElse(place), 0, length());
+    double x(int offset, FontMetrics metrics) {
+        int at = Math.clamp(offset - offset().orElse(offset), 0, length());
         if (length() == 0) {
             return flow.getLayoutX();
         }
@@ -116,29 +116,29 @@ final class RowView extends Pane {
     }
 
     /** Returns the text offset nearest to an x coordinate. */
-    int place(double x) {
+    int offset(double x) {
         if (length() == 0) {
-            return place().orElse(0);
+            return offset().orElse(0);
         }
         Point2D point = new Point2D(Math.max(0, x - flow.getLayoutX()), flow.getHeight() / 2);
         int inserted = flow.getHitInfo(point).getInsertionIndex();
-        return place().orElse(0) + Math.clamp(inserted, 0, length());
+        return offset().orElse(0) + Math.clamp(inserted, 0, length());
     }
 
-    private Optional<Integer> place() {
-        return look.map(RowLook::place);
+    private Optional<Integer> offset() {
+        return content.map(RowContent::offset);
     }
 
     private int length() {
-        return look.map(shown -> shown.end() - shown.place()).orElse(0);
+        return content.map(shown -> shown.end() - shown.offset()).orElse(0);
     }
 
     private void mark(Path path, int from, int to, FontMetrics metrics) {
-        int start = Math.clamp(from - place().orElse(0), 0, length());
-        int end = Math.clamp(to - place().orElse(0), 0, length());
+        int start = Math.clamp(from - offset().orElse(0), 0, length());
+        int end = Math.clamp(to - offset().orElse(0), 0, length());
         if (start < end) {
-            double left = x(place().orElse(0) + start, metrics) - flow.getLayoutX();
-            double right = x(place().orElse(0) + end, metrics) - flow.getLayoutX();
+            double left = x(offset().orElse(0) + start, metrics) - flow.getLayoutX();
+            double right = x(offset().orElse(0) + end, metrics) - flow.getLayoutX();
             if (right > left) {
                 addBox(path, left, right, metrics);
             } else {
@@ -159,18 +159,18 @@ final class RowView extends Pane {
 
     private void setRuns(List<Run> runs) {
         List<Node> texts = flow.getChildren();
-        int kept = Math.min(texts.size(), runs.size());
-        for (int index = 0; index < kept; index++) {
-            dress((Text) texts.get(index), runs.get(index));
+        int reused = Math.min(texts.size(), runs.size());
+        for (int index = 0; index < reused; index++) {
+            applyRun((Text) texts.get(index), runs.get(index));
         }
-        if (texts.size() > kept) {
-            texts.subList(kept, texts.size()).clear();
+        if (texts.size() > reused) {
+            texts.subList(reused, texts.size()).clear();
         }
         // Add them in one call, because each change to the children takes linear time.
-        texts.addAll(runs.stream().skip(kept).map(run -> dress(new Text(), run)).toList());
+        texts.addAll(runs.stream().skip(reused).map(run -> applyRun(new Text(), run)).toList());
     }
 
-    private static Text dress(Text text, Run run) {
+    private static Text applyRun(Text text, Run run) {
         if (!text.getText().equals(run.text())) {
             text.setText(run.text());
         }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 final class Rows {
 
     /** The maximum row width even with wrapping disabled, so that a row can be laid out and scanned in one piece. */
-    static final int LONGEST = 2_000;
+    static final int MAX_COLUMNS = 2_000;
 
     private final String text;
     private final int columns;
@@ -28,12 +28,12 @@ final class Rows {
     }
 
     static Rows of(String text, int columns) {
-        return new Scan(text, Math.clamp(columns, 2, LONGEST)).rows();
+        return new Scan(text, Math.clamp(columns, 2, MAX_COLUMNS)).rows();
     }
 
     /** Whether these rows were computed for the given text and width. */
-    boolean areOf(String otherText, int otherColumns) {
-        return text.equals(otherText) && columns == Math.clamp(otherColumns, 2, LONGEST);
+    boolean matches(String otherText, int otherColumns) {
+        return text.equals(otherText) && columns == Math.clamp(otherColumns, 2, MAX_COLUMNS);
     }
 
     String text() {
@@ -83,13 +83,13 @@ final class Rows {
     }
 
     /** Whether the row's line continues in the next row. */
-    boolean goesOn(int row) {
+    boolean continues(int row) {
         return row + 1 < count && lines[row + 1] == lines[row];
     }
 
     /** Returns the row that contains the offset. An offset at a wrap point belongs to the later row. */
-    int rowAt(int place) {
-        int found = Arrays.binarySearch(starts, 0, count, place);
+    int rowAt(int offset) {
+        int found = Arrays.binarySearch(starts, 0, count, offset);
         return found >= 0 ? found : -found - 2;
     }
 

@@ -10,12 +10,12 @@ package io.e3fx.app.text;
 record Scroll(double top, double height, double rowHeight, int rowCount) {
 
     Scroll {
-        double most = Math.max(0, rowCount * rowHeight - height);
-        top = Math.clamp(top, 0, most);
+        double maxTop = Math.max(0, rowCount * rowHeight - height);
+        top = Math.clamp(top, 0, maxTop);
     }
 
     /** The maximum scroll offset. */
-    double most() {
+    double maxTop() {
         return Math.max(0, rowCount * rowHeight - height);
     }
 

@@ -45,12 +45,12 @@ public final class Spans {
     }
 
     /** Returns the first span that ends after the offset, or {@link #count()} if there is none. */
-    public int firstBehind(int place) {
+    public int firstEndingAfter(int offset) {
         int low = 0;
         int high = count;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (to[middle] > place) {
+            if (to[middle] > offset) {
                 high = middle;
             } else {
                 low = middle + 1;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Exposes a text view to screen readers. */
 final class TextAccess {
 
-    private static final Set<AccessibleAttribute> ANSWERED = Set.of(
+    private static final Set<AccessibleAttribute> SUPPORTED = Set.of(
             AccessibleAttribute.TEXT,
             AccessibleAttribute.EDITABLE,
             AccessibleAttribute.SELECTION_START,
@@ -29,8 +29,8 @@ final class TextAccess {
         view.setAccessibleText(name);
     }
 
-    boolean answers(AccessibleAttribute attribute) {
-        return ANSWERED.contains(attribute);
+    boolean supports(AccessibleAttribute attribute) {
+        return SUPPORTED.contains(attribute);
     }
 
     @Nullable

@@ -39,7 +39,7 @@ public final class TextBuffer {
             return Math.max(anchor, caret);
         }
 
-        public String chosen() {
+        public String selectedText() {
             return text.substring(from(), to());
         }
     }
@@ -96,16 +96,16 @@ public final class TextBuffer {
     }
 
     /** Deletes the selection or, if there is none, the text between the cursor and the offset. */
-    void delete(int place) {
+    void delete(int offset) {
         State now = state.get();
         if (now.from() < now.to()) {
             replace(now.from(), now.to(), "", UndoHistory.Kind.OTHER);
-        } else if (place != now.caret()) {
+        } else if (offset != now.caret()) {
             replace(
-                    Math.min(place, now.caret()),
-                    Math.max(place, now.caret()),
+                    Math.min(offset, now.caret()),
+                    Math.max(offset, now.caret()),
                     "",
-                    place < now.caret() ? UndoHistory.Kind.BACKWARD : UndoHistory.Kind.FORWARD);
+                    offset < now.caret() ? UndoHistory.Kind.BACKWARD : UndoHistory.Kind.FORWARD);
         }
     }
 

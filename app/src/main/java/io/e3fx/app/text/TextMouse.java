@@ -26,26 +26,26 @@ final class TextMouse {
 
     private void pressed(MouseEvent press) {
         view.requestFocus();
-        int place = view.placeAt(press.getX(), press.getY());
+        int offset = view.offsetAt(press.getX(), press.getY());
         TextBuffer.State now = buffer.stateProperty().get();
         if (press.getButton() != MouseButton.PRIMARY) {
-            if (place < now.from() || place > now.to()) {
-                buffer.select(place, place);
+            if (offset < now.from() || offset > now.to()) {
+                buffer.select(offset, offset);
             }
         } else if (press.getClickCount() == 2) {
-            buffer.select(CursorMovement.wordStart(buffer.text(), place), CursorMovement.wordEnd(buffer.text(), place));
+            buffer.select(CursorMovement.wordStart(buffer.text(), offset), CursorMovement.wordEnd(buffer.text(), offset));
         } else if (press.getClickCount() > 2) {
-            chooseLine(place);
+            selectLine(offset);
         } else {
-            buffer.select(press.isShiftDown() ? now.anchor() : place, place);
+            buffer.select(press.isShiftDown() ? now.anchor() : offset, offset);
         }
         press.consume();
     }
 
-    private void chooseLine(int place) {
+    private void selectLine(int offset) {
         String text = buffer.text();
-        int from = text.lastIndexOf('\n', place - 1) + 1;
-        int feed = text.indexOf('\n', place);
+        int from = text.lastIndexOf('\n', offset - 1) + 1;
+        int feed = text.indexOf('\n', offset);
         buffer.select(from, feed < 0 ? text.length() : feed + 1);
     }
 
@@ -58,30 +58,30 @@ final class TextMouse {
         } else if (drag.getY() > view.getHeight()) {
             view.scrollRows(1);
         }
-        int place = view.placeAt(drag.getX(), Math.clamp(drag.getY(), 0, view.getHeight()));
-        buffer.select(buffer.stateProperty().get().anchor(), place);
+        int offset = view.offsetAt(drag.getX(), Math.clamp(drag.getY(), 0, view.getHeight()));
+        buffer.select(buffer.stateProperty().get().anchor(), offset);
         drag.consume();
     }
 
-    private void menu(ContextMenuEvent wish) {
+    private void menu(ContextMenuEvent request) {
         boolean isEditable = view.isEditable();
         TextBuffer.State now = buffer.stateProperty().get();
-        boolean isChosen = now.from() < now.to();
+        boolean hasSelection = now.from() < now.to();
         boolean canPaste = isEditable && Clipboard.getSystemClipboard().hasString();
         new ContextMenu(
                         item(names.undo(), isEditable, buffer::undo),
                         item(names.redo(), isEditable, buffer::redo),
                         new SeparatorMenuItem(),
-                        item(names.cut(), isEditable && isChosen, () -> TextKeys.cut(buffer)),
-                        item(names.copy(), isChosen, () -> TextKeys.copy(buffer)),
-                        item(names.paste(), canPaste, () -> TextKeys.paste(buffer)),
+                        item(names.cut(), isEditable && hasSelection, () -> TextKeyBindings.cut(buffer)),
+                        item(names.copy(), hasSelection, () -> TextKeyBindings.copy(buffer)),
+                        item(names.paste(), canPaste, () -> TextKeyBindings.paste(buffer)),
                         new SeparatorMenuItem(),
                         item(
                                 names.selectAll(),
                                 true,
                                 () -> buffer.select(0, buffer.text().length())))
-                .show(view.getScene().getWindow(), wish.getScreenX(), wish.getScreenY());
-        wish.consume();
+                .show(view.getScene().getWindow(), request.getScreenX(), request.getScreenY());
+        request.consume();
     }
 
     private static MenuItem item(String text, boolean isPossible, Runnable action) {

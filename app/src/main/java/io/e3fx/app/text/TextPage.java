@@ -16,7 +16,7 @@ final class TextPage extends Pane {
     private static final double CARET_WIDTH = 1.6;
 
     /** The most runs to lay out per frame. Further rows are shown without colours until a later frame. */
-    private static final int MOST_WORK = 250;
+    private static final int MAX_RUNS_PER_FRAME = 250;
 
     /**
      * The visible part of the text and its geometry.
@@ -25,7 +25,7 @@ final class TextPage extends Pane {
      * @param scrolled the horizontal scroll offset in pixels
      * @param textWidth the width available for the text
      */
-    record Sight(
+    record Viewport(
             Rows rows, Scroll scroll, FontMetrics metrics, double gutterWidth, double scrolled, double textWidth) {}
 
     /** The x coordinate at which the text starts. */
@@ -110,32 +110,32 @@ final class TextPage extends Pane {
     }
 
     /** Renders the visible rows. */
-    void show(Sight sight, TextBuffer.State state, Focus focus) {
-        FontMetrics metrics = sight.metrics();
-        fill(Math.min(sight.scroll().page() + 3, sight.rows().count()));
+    void show(Viewport viewport, TextBuffer.State state, Focus focus) {
+        FontMetrics metrics = viewport.metrics();
+        fill(Math.min(viewport.scroll().page() + 3, viewport.rows().count()));
         pool.forEach(view -> view.setVisible(false));
-        int firstColumn = (int) (sight.scrolled() / metrics.charWidth());
-        int columnCount = (int) (sight.textWidth() / metrics.charWidth()) + 2;
-        double numbersEnd = sight.gutterWidth() - PAD;
-        double textX = textX(sight.gutterWidth()) - sight.scrolled();
+        int firstColumn = (int) (viewport.scrolled() / metrics.charWidth());
+        int columnCount = (int) (viewport.textWidth() / metrics.charWidth()) + 2;
+        double numbersEnd = viewport.gutterWidth() - PAD;
+        double textX = textX(viewport.gutterWidth()) - viewport.scrolled();
         int work = 0;
-        for (int row = sight.scroll().firstRow(); row <= sight.scroll().lastRow(); row++) {
+        for (int row = viewport.scroll().firstRow(); row <= viewport.scroll().lastRow(); row++) {
             RowView view = row(row);
-            RowLook look = RowLook.of(sight.rows(), row, colours, styleClasses, firstColumn, columnCount);
+            RowContent content = RowContent.of(viewport.rows(), row, colours, styleClasses, firstColumn, columnCount);
             view.setVisible(true);
-            view.resizeRelocate(0, sight.scroll().y(row), getWidth(), metrics.rowHeight());
-            int more = view.work(look);
-            boolean isTooMuch = work > 0 && work + more > MOST_WORK;
+            view.resizeRelocate(0, viewport.scroll().y(row), getWidth(), metrics.rowHeight());
+            int more = view.work(content);
+            boolean isTooMuch = work > 0 && work + more > MAX_RUNS_PER_FRAME;
             work += isTooMuch ? 0 : more;
-            view.show(isTooMuch ? view.without(look) : look, metrics, numbersEnd, textX);
+            view.show(isTooMuch ? view.fallback(content) : content, metrics, numbersEnd, textX);
             if (isTooMuch) {
                 colouring.start();
             }
             view.clearMarks();
-            markFound(view, sight, row);
-            markChosen(view, sight, row, state);
+            markFound(view, viewport, row);
+            markSelection(view, viewport, row, state);
         }
-        placeCaret(sight, state, focus);
+        placeCaret(viewport, state, focus);
     }
 
     /** Grows the pool of row views to at least this size. */
@@ -147,29 +147,29 @@ final class TextPage extends Pane {
         }
     }
 
-    private void markFound(RowView view, Sight sight, int row) {
-        int end = sight.rows().end(row);
-        for (int number = found.firstBehind(sight.rows().start(row));
+    private void markFound(RowView view, Viewport viewport, int row) {
+        int end = viewport.rows().end(row);
+        for (int number = found.firstEndingAfter(viewport.rows().start(row));
                 number < found.count() && found.from(number) < end;
                 number++) {
-            view.find(found.from(number), found.to(number), number == currentFound, sight.metrics());
+            view.find(found.from(number), found.to(number), number == currentFound, viewport.metrics());
         }
     }
 
-    private static void markChosen(RowView view, Sight sight, int row, TextBuffer.State state) {
-        Rows rows = sight.rows();
+    private static void markSelection(RowView view, Viewport viewport, int row, TextBuffer.State state) {
+        Rows rows = viewport.rows();
         int start = rows.start(row);
         int end = rows.end(row);
-        boolean withEnd = !rows.goesOn(row) && state.from() <= end && state.to() > end;
+        boolean withEnd = !rows.continues(row) && state.from() <= end && state.to() > end;
         if (state.from() < state.to() && state.from() <= end && state.to() > start) {
-            view.choose(state.from(), state.to(), withEnd, sight.metrics());
+            view.select(state.from(), state.to(), withEnd, viewport.metrics());
         }
     }
 
-    private void placeCaret(Sight sight, TextBuffer.State state, Focus focus) {
-        Scroll scroll = sight.scroll();
-        FontMetrics metrics = sight.metrics();
-        int row = sight.rows().rowAt(state.caret());
+    private void placeCaret(Viewport viewport, TextBuffer.State state, Focus focus) {
+        Scroll scroll = viewport.scroll();
+        FontMetrics metrics = viewport.metrics();
+        int row = viewport.rows().rowAt(state.caret());
         boolean isSeen = row >= scroll.firstRow() && row <= scroll.lastRow();
         boolean isShown = isSeen && focus != Focus.AWAY;
         caretLine.setVisible(isShown && state.from() == state.to());
@@ -180,9 +180,9 @@ final class TextPage extends Pane {
             caret.setY(y + 1);
             caret.setWidth(CARET_WIDTH);
             caret.setHeight(metrics.rowHeight() - 2);
-            caretLine.setX(sight.gutterWidth());
+            caretLine.setX(viewport.gutterWidth());
             caretLine.setY(y);
-            caretLine.setWidth(Math.max(0, getWidth() - sight.gutterWidth()));
+            caretLine.setWidth(Math.max(0, getWidth() - viewport.gutterWidth()));
             caretLine.setHeight(metrics.rowHeight());
         }
     }

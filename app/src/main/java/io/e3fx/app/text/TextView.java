@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class TextView extends Region implements UndoableText {
 
     private static final double PAD = TextPage.PAD;
-    private static final int LEAST_DIGITS = 3;
-    private static final int LEAST_COLUMNS = 16;
+    private static final int MIN_DIGITS = 3;
+    private static final int MIN_COLUMNS = 16;
 
     private final TextBuffer buffer;
     private final Text probe = new Text("0".repeat(100));
@@ -34,7 +34,7 @@ public final class TextView extends Region implements UndoableText {
     private final BooleanProperty editable = new SimpleBooleanProperty(this, "editable", false);
     private final TextAccess access;
     private final Subscription following;
-    private Rows rows = Rows.of("", Rows.LONGEST);
+    private Rows rows = Rows.of("", Rows.MAX_COLUMNS);
     private FontMetrics metrics = new FontMetrics(8, 16, 20);
     private Scroll scroll = new Scroll(0, 0, 20, 1);
     private boolean isCaretWanted;
@@ -71,7 +71,7 @@ public final class TextView extends Region implements UndoableText {
         vertical.valueProperty().subscribe((_, now) -> scrollTo(now.doubleValue()));
         horizontal.valueProperty().subscribe((_, _) -> requestLayout());
         addEventHandler(ScrollEvent.SCROLL, this::wheel);
-        new TextKeys(this, buffer);
+        new TextKeyBindings(this, buffer);
         new TextMouse(this, buffer, names);
         new InputMethods(this, buffer);
     }
@@ -120,11 +120,11 @@ public final class TextView extends Region implements UndoableText {
     public void goTo(int line, int column) {
         int row = rows.rowOfLine(line);
         int end = rows.end(row);
-        for (int next = row; rows.goesOn(next); next++) {
+        for (int next = row; rows.continues(next); next++) {
             end = rows.end(next + 1);
         }
-        int place = Math.min(end, rows.start(row) + Math.max(0, column));
-        buffer.select(place, place);
+        int offset = Math.min(end, rows.start(row) + Math.max(0, column));
+        buffer.select(offset, offset);
     }
 
     public int lineCount() {
@@ -153,12 +153,12 @@ public final class TextView extends Region implements UndoableText {
     }
 
     /** Returns the text offset nearest to a point. */
-    int placeAt(double x, double y) {
+    int offsetAt(double x, double y) {
         layout();
         int row = scroll.rowAt(y);
         return row < scroll.firstRow() || row > scroll.lastRow()
                 ? rows.start(row)
-                : page.row(row).place(x);
+                : page.row(row).offset(x);
     }
 
     /** Where the cursor is on the screen. */
@@ -169,7 +169,7 @@ public final class TextView extends Region implements UndoableText {
 
     @Override
     public @Nullable Object queryAccessibleAttribute(javafx.scene.AccessibleAttribute attribute, Object... parameters) {
-        return access.answers(attribute)
+        return access.supports(attribute)
                 ? access.query(attribute, parameters)
                 : super.queryAccessibleAttribute(attribute, parameters);
     }
@@ -197,14 +197,14 @@ public final class TextView extends Region implements UndoableText {
         double barWidth = Math.ceil(vertical.prefWidth(-1));
         double barHeight = Math.ceil(horizontal.prefHeight(-1));
         int columns = columns();
-        if (!rows.areOf(buffer.text(), columns)) {
-            int place = rows.start(Math.min(rows.count() - 1, scroll.firstRow()));
+        if (!rows.matches(buffer.text(), columns)) {
+            int offset = rows.start(Math.min(rows.count() - 1, scroll.firstRow()));
             double within = scroll.top() % metrics.rowHeight();
             boolean isSameText = rows.text().equals(buffer.text());
             rows = Rows.of(buffer.text(), columns);
             if (isSameText) {
                 scroll = new Scroll(
-                        rows.rowAt(place) * metrics.rowHeight() + within,
+                        rows.rowAt(offset) * metrics.rowHeight() + within,
                         scroll.height(),
                         metrics.rowHeight(),
                         rows.count());
@@ -223,11 +223,11 @@ public final class TextView extends Region implements UndoableText {
         page.clip(Math.max(0, getWidth() - barWidth), height);
         page.resizeRelocate(0, 0, getWidth(), height);
         gutter.resizeRelocate(0, 0, gutterWidth(), height);
-        page.show(sight(textWidth), buffer.stateProperty().get(), focus());
+        page.show(viewport(textWidth), buffer.stateProperty().get(), focus());
     }
 
-    private TextPage.Sight sight(double textWidth) {
-        return new TextPage.Sight(rows, scroll, metrics, gutterWidth(), horizontal.getValue(), textWidth);
+    private TextPage.Viewport viewport(double textWidth) {
+        return new TextPage.Viewport(rows, scroll, metrics, gutterWidth(), horizontal.getValue(), textWidth);
     }
 
     private TextPage.Focus focus() {
@@ -244,14 +244,14 @@ public final class TextView extends Region implements UndoableText {
     }
 
     private int columns() {
-        double room = getWidth() - textX() - Math.ceil(vertical.prefWidth(-1)) - PAD;
+        double available = getWidth() - textX() - Math.ceil(vertical.prefWidth(-1)) - PAD;
         return wraps.get() && getWidth() > 0
-                ? Math.max(LEAST_COLUMNS, (int) (room / metrics.charWidth()))
-                : Rows.LONGEST;
+                ? Math.max(MIN_COLUMNS, (int) (available / metrics.charWidth()))
+                : Rows.MAX_COLUMNS;
     }
 
     private double gutterWidth() {
-        int digits = Math.max(LEAST_DIGITS, Integer.toString(rows.lineCount()).length());
+        int digits = Math.max(MIN_DIGITS, Integer.toString(rows.lineCount()).length());
         return Math.ceil(digits * metrics.charWidth() + 2 * PAD);
     }
 
@@ -259,16 +259,16 @@ public final class TextView extends Region implements UndoableText {
         return TextPage.textX(gutterWidth());
     }
 
-    private void layoutBars(double barWidth, double barHeight, boolean isWide, double mostX, double textWidth) {
-        vertical.setMax(scroll.most());
-        vertical.setVisibleAmount(scroll.most() * scroll.height() / (rows.count() * metrics.rowHeight()));
+    private void layoutBars(double barWidth, double barHeight, boolean isWide, double maxX, double textWidth) {
+        vertical.setMax(scroll.maxTop());
+        vertical.setVisibleAmount(scroll.maxTop() * scroll.height() / (rows.count() * metrics.rowHeight()));
         vertical.setUnitIncrement(metrics.rowHeight());
         vertical.setBlockIncrement(scroll.height());
         vertical.setValue(scroll.top());
-        vertical.setVisible(scroll.most() > 0);
+        vertical.setVisible(scroll.maxTop() > 0);
         vertical.resizeRelocate(getWidth() - barWidth, 0, barWidth, scroll.height());
-        horizontal.setMax(isWide ? mostX : 0);
-        horizontal.setVisibleAmount(mostX * textWidth / (mostX + textWidth));
+        horizontal.setMax(isWide ? maxX : 0);
+        horizontal.setVisibleAmount(maxX * textWidth / (maxX + textWidth));
         horizontal.setUnitIncrement(metrics.charWidth() * 4);
         horizontal.setBlockIncrement(textWidth);
         if (horizontal.getValue() > horizontal.getMax()) {
@@ -281,10 +281,10 @@ public final class TextView extends Region implements UndoableText {
     /** Scrolls to the cursor. */
     private void showCaret(double textWidth) {
         isCaretWanted = false;
-        int place = buffer.stateProperty().get().caret();
-        int row = rows.rowAt(place);
+        int offset = buffer.stateProperty().get().caret();
+        int row = rows.rowAt(offset);
         scroll = scroll.showing(row);
-        double x = Columns.between(rows.text(), rows.start(row), place) * metrics.charWidth();
+        double x = Columns.between(rows.text(), rows.start(row), offset) * metrics.charWidth();
         double margin = Math.min(textWidth / 4, metrics.charWidth() * 8);
         if (x < horizontal.getValue()) {
             horizontal.setValue(Math.max(0, x - margin));

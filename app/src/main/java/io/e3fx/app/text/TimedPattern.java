@@ -14,7 +14,7 @@ import java.util.regex.PatternSyntaxException;
 public final class TimedPattern {
 
     /** As long as a user will wait. Well-behaved expressions take milliseconds per megabyte. */
-    public static final Duration LONGEST = Duration.ofSeconds(2);
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Whether matching is case-sensitive. */
     public enum Case {
@@ -48,9 +48,9 @@ public final class TimedPattern {
 
     /** Applies the function to a matcher for the text; absent if matching was aborted. */
     public <T> Optional<T> on(String text, Function<? super Matcher, T> work) {
-        long end = System.nanoTime() + LONGEST.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
-            return Optional.of(work.apply(pattern.matcher(new Watched(text, end))));
+            return Optional.of(work.apply(pattern.matcher(new DeadlineText(text, end))));
         } catch (TooLongException | StackOverflowError _) {
             return Optional.empty();
         }
@@ -61,14 +61,14 @@ public final class TimedPattern {
     }
 
     /** A character sequence that periodically checks the deadline as it is read. */
-    private static final class Watched implements CharSequence {
-        private static final int LOOK_EVERY = 4_096;
+    private static final class DeadlineText implements CharSequence {
+        private static final int READS_PER_CHECK = 4_096;
 
         private final String text;
         private final long endNanos;
         private int reads;
 
-        Watched(String text, long endNanos) {
+        DeadlineText(String text, long endNanos) {
             this.text = text;
             this.endNanos = endNanos;
         }
@@ -80,7 +80,7 @@ public final class TimedPattern {
 
         @Override
         public char charAt(int index) {
-            if (++reads % LOOK_EVERY == 0
+            if (++reads % READS_PER_CHECK == 0
                     && (System.nanoTime() > endNanos || Thread.currentThread().isInterrupted())) {
                 throw new TooLongException();
             }

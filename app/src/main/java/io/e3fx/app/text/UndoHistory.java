@@ -8,10 +8,10 @@ import java.util.Optional;
 final class UndoHistory {
 
     /** More changes than a user would undo one by one. */
-    static final int MOST_CHANGES = 10_000;
+    static final int MAX_CHANGES = 10_000;
 
     /** Enough to reformat a value of the maximum size a few times. Older changes are dropped. */
-    static final long MOST_CHARACTERS = 32_000_000;
+    static final long MAX_CHARACTERS = 32_000_000;
 
     /** How a change was made. Only changes of the same kind are coalesced. */
     enum Kind {
@@ -50,7 +50,7 @@ final class UndoHistory {
         done.addLast(new Change(whole, kind));
         characters += whole.size();
         isClosed = false;
-        while (done.size() > MOST_CHANGES || (characters > MOST_CHARACTERS && done.size() > 1)) {
+        while (done.size() > MAX_CHANGES || (characters > MAX_CHARACTERS && done.size() > 1)) {
             characters -= done.removeFirst().edit().size();
         }
     }

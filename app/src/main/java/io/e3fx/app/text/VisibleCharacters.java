@@ -14,7 +14,7 @@ final class VisibleCharacters {
     private VisibleCharacters() {}
 
     /** Whether the character is displayed as a symbol. */
-    static boolean isSign(char c) {
+    static boolean needsSymbol(char c) {
         if ((c >= ' ' && c < 0x7F) || c == '\t') {
             return false;
         }
@@ -37,22 +37,22 @@ final class VisibleCharacters {
         }
         StringBuilder shown = new StringBuilder(to - from).append(text, from, at);
         for (; at < to; at++) {
-            shown.append(isReplaced(text, at) ? sign(text.charAt(at)) : text.charAt(at));
+            shown.append(isReplaced(text, at) ? symbol(text.charAt(at)) : text.charAt(at));
         }
         return shown.toString();
     }
 
-    private static char sign(char c) {
+    private static char symbol(char c) {
         return c == '\r' ? RETURN : OTHER;
     }
 
     private static boolean isReplaced(String text, int at) {
         char c = text.charAt(at);
-        return isSign(c) || (Character.isSurrogate(c) && isAlone(text, at));
+        return needsSymbol(c) || (Character.isSurrogate(c) && isUnpaired(text, at));
     }
 
     /** Whether the surrogate is unpaired, and so cannot be drawn. */
-    private static boolean isAlone(String text, int at) {
+    private static boolean isUnpaired(String text, int at) {
         char c = text.charAt(at);
         return Character.isHighSurrogate(c)
                 ? at + 1 == text.length() || !Character.isLowSurrogate(text.charAt(at + 1))

@@ -1,8 +1,8 @@
 package io.e3fx.app.timeline;
 
 import io.e3fx.app.members.MembersViewModel.Card;
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.app.timeline.TimelineEvent.Elected;
 import io.e3fx.app.timeline.TimelineEvent.WriteGap;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class History {
     private final Deque<TimelineEvent> events = new ArrayDeque<>();
     private final GapDetector gaps = new GapDetector();
     private @Nullable Observation previous;
-    private @Nullable MemberView leader;
+    private @Nullable ObservedMember leader;
     private boolean hasSeenMembers;
     private Instant nextLatency = Instant.MIN;
     private Duration slowestWrite = Duration.ZERO;
@@ -185,7 +185,7 @@ final class History {
                 && !(role.isHealthy() && (before == Role.NO_LEADER || (role == Role.LEADER && before.isHealthy())));
     }
 
-    private void recordLeader(Instant at, MemberView member) {
+    private void recordLeader(Instant at, ObservedMember member) {
         OptionalLong term = member.raftTerm();
         OptionalLong knownTerm = leader == null ? OptionalLong.empty() : leader.raftTerm();
         boolean isSameMember = leader != null && leader.id().equals(member.id());
@@ -203,8 +203,8 @@ final class History {
     }
 
     private void recordMetrics(Observation now) {
-        ClusterView cluster = now.cluster();
-        List<MemberView> members = cluster.members();
+        ObservedCluster cluster = now.cluster();
+        List<ObservedMember> members = cluster.members();
         observe(Metric.REVISIONS, now, revisionsPerSecond(now));
         observe(
                 Metric.STATUS_LATENCY,
@@ -251,7 +251,7 @@ final class History {
 
     private static OptionalLong revision(Observation poll) {
         return poll.cluster().members().stream()
-                .filter(member -> member.standing().isInTouch())
+                .filter(member -> member.observedState().isConnected())
                 .flatMapToLong(member -> member.etcdIndex().stream())
                 .max();
     }

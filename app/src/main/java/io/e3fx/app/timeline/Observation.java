@@ -2,12 +2,12 @@ package io.e3fx.app.timeline;
 
 import io.e3fx.app.members.InjectedFault;
 import io.e3fx.app.members.MembersViewModel.Card;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import java.time.Instant;
 import java.util.List;
 
 /** The result of one poll of the members. It has no cards if the member list is unknown. */
-record Observation(Instant at, ClusterView cluster, List<Card> cards, List<InjectedFault> faults) {
+record Observation(Instant at, ObservedCluster cluster, List<Card> cards, List<InjectedFault> faults) {
 
     List<Fault> faultsOf(String member) {
         return faults.stream()

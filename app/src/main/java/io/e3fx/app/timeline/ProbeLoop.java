@@ -4,7 +4,7 @@ import io.e3fx.app.session.Polling;
 import io.e3fx.app.session.WriteProbe;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,8 +50,8 @@ final class ProbeLoop implements AutoCloseable {
         notifyAll();
     }
 
-    synchronized void disturbed() {
-        schedule.disturbed(clock.instant());
+    synchronized void clusterChanged() {
+        schedule.clusterChanged(clock.instant());
         notifyAll();
     }
 
@@ -122,7 +122,7 @@ final class ProbeLoop implements AutoCloseable {
 
     private synchronized void failed(EtcdException failure) {
         inFlight--;
-        if (!threads.isShutdown() && failure instanceof RefusedException) {
+        if (!threads.isShutdown() && failure instanceof RejectedException) {
             rejection = Optional.of(failure);
             close();
         }

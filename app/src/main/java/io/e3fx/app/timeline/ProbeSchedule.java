@@ -18,7 +18,7 @@ final class ProbeSchedule {
     static final Duration ALERT = Duration.ofSeconds(15);
 
     private @Nullable Instant lastSent;
-    private Instant disturbedUntil = Instant.MIN;
+    private Instant fastUntil = Instant.MIN;
     private Instant retryUntil = Instant.MIN;
     private boolean isWaiting;
     private boolean isShown;
@@ -27,8 +27,8 @@ final class ProbeSchedule {
         isShown = shown;
     }
 
-    void disturbed(Instant now) {
-        disturbedUntil = now.plus(ALERT);
+    void clusterChanged(Instant now) {
+        fastUntil = now.plus(ALERT);
     }
 
     void sent(Instant now) {
@@ -48,7 +48,7 @@ final class ProbeSchedule {
         if (lastSent == null || now.isBefore(lastSent)) {
             return Duration.ZERO;
         }
-        boolean isAlert = now.isBefore(disturbedUntil) || (isWaiting && now.isBefore(retryUntil));
+        boolean isAlert = now.isBefore(fastUntil) || (isWaiting && now.isBefore(retryUntil));
         return Duration.between(now, lastSent.plus(isAlert ? FAST : isShown ? SHOWN : IDLE));
     }
 

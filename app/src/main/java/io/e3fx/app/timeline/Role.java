@@ -20,7 +20,7 @@ enum Role {
     UNSTARTED;
 
     static Role of(Card card) {
-        return switch (card.member().standing()) {
+        return switch (card.member().observedState()) {
             case LEADER -> LEADER;
             case FOLLOWER -> card.member().isLearner() ? LEARNER : FOLLOWER;
             case UNTOLD -> UP;

@@ -37,7 +37,7 @@ public final class TimelineTool implements Tool {
                         model,
                         page.safeguard().readOnlyProperty(),
                         texts,
-                        page.context().sentences()));
+                        page.context().failureMessages()));
         commands.on(OPEN, () -> panes.open(ID));
     }
 

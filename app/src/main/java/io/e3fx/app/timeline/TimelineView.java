@@ -2,7 +2,7 @@ package io.e3fx.app.timeline;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +31,7 @@ final class TimelineView extends BorderPane {
 
     private final TimelineViewModel model;
     private final TimelineTexts texts;
-    private final ProblemTexts problems;
+    private final FailureMessages problems;
     private final ObservableValue<Boolean> readOnly;
     private final TimelineChart chart;
     private final ListView<TimelineEvent> events = new ListView<>();
@@ -41,7 +41,7 @@ final class TimelineView extends BorderPane {
     private boolean isUpdating;
 
     TimelineView(
-            TimelineViewModel model, ObservableValue<Boolean> readOnly, TimelineTexts texts, ProblemTexts problems) {
+            TimelineViewModel model, ObservableValue<Boolean> readOnly, TimelineTexts texts, FailureMessages problems) {
         this.model = model;
         this.readOnly = readOnly;
         this.texts = texts;

@@ -103,7 +103,7 @@ public final class TimelineViewModel implements AutoCloseable {
             probes.drain().forEach(history::record);
             rejection.set(probes.rejection());
             if (hasChanged) {
-                probes.disturbed();
+                probes.clusterChanged();
             }
         });
         updated.set(now);

@@ -11,7 +11,7 @@ import java.util.Locale;
 final class Colours {
 
     /** Longer values are not highlighted, because their tokens would take about 100 MB. */
-    static final int MOST_CHARACTERS = 2_000_000;
+    static final int MAX_CHARACTERS = 2_000_000;
 
     private static final List<Token.Kind> KINDS = List.of(Token.Kind.values());
 
@@ -24,7 +24,7 @@ final class Colours {
 
     /** Returns the spans to highlight. */
     static Spans of(Format format, String value) {
-        if (value.length() > MOST_CHARACTERS) {
+        if (value.length() > MAX_CHARACTERS) {
             return Spans.none();
         }
         List<Token> tokens = Formats.tokens(format, value);

@@ -22,7 +22,7 @@ sealed interface Conversion {
     record Text(String text, Spans colours) implements Conversion {}
 
     /** The value cannot be converted. */
-    record Refused(ConversionFailure failure) implements Conversion {}
+    record Rejected(ConversionFailure failure) implements Conversion {}
 
     /** Converts the value for a display mode. May be slow. */
     static Conversion of(
@@ -32,38 +32,38 @@ sealed interface Conversion {
             case LAID_OUT -> of(format, Formats.pretty(format, value.text()));
             case MINIFIED -> of(format, Formats.minify(format, value.text()));
             case BYTES -> new Text(HexDump.of(value.toArray()), Spans.none());
-            case HEX, BASE64 -> new Text(display.spelling().orElseThrow().spell(value), Spans.none());
-            case UNPACKED -> Gzip.unpacked(value).map(Conversion::unpacked).orElseGet(Conversion::damaged);
+            case HEX, BASE64 -> new Text(display.encoding().orElseThrow().encode(value), Spans.none());
+            case UNPACKED -> Gzip.decompress(value).map(Conversion::unpacked).orElseGet(Conversion::corrupt);
             case OBJECT ->
                 KubernetesObject.of(value)
                         .flatMap(object -> object.yaml(modRevision, disclosure))
                         .map(text -> coloured(Format.YAML, text))
-                        .orElseGet(Conversion::damaged);
+                        .orElseGet(Conversion::corrupt);
             case PROTOBUF ->
-                Protobuf.yaml(value).map(text -> coloured(Format.YAML, text)).orElseGet(Conversion::damaged);
+                Protobuf.yaml(value).map(text -> coloured(Format.YAML, text)).orElseGet(Conversion::corrupt);
             case DECODED_BYTES ->
                 Base64Content.of(value.text())
                         .<Conversion>map(content -> new Text(content.hex(), Spans.none()))
-                        .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
+                        .orElseGet(() -> new Rejected(new ConversionFailure.InvalidBase64()));
             case DECODED ->
                 Base64Content.of(value.text())
                         .map(content -> decoded(content, charset))
-                        .orElseGet(() -> new Refused(new ConversionFailure.NoBase64()));
+                        .orElseGet(() -> new Rejected(new ConversionFailure.InvalidBase64()));
         };
     }
 
     private static Conversion of(Format format, Reformatted result) {
         return switch (result) {
             case Reformatted.Done done -> coloured(format, done.text());
-            case Reformatted.Broken broken -> new Refused(new ConversionFailure.Broken(broken.error()));
-            case Reformatted.Refused refused -> new Refused(new ConversionFailure.Impossible(refused.reason()));
+            case Reformatted.Broken broken -> new Rejected(new ConversionFailure.Broken(broken.error()));
+            case Reformatted.Rejected rejected -> new Rejected(new ConversionFailure.Impossible(rejected.reason()));
         };
     }
 
     private static Conversion decoded(Base64Content content, Charset charset) {
         Optional<String> text = content.text(charset);
         return text.<Conversion>map(found -> coloured(Format.of(found), found))
-                .orElseGet(() -> new Refused(new ConversionFailure.NoText(charset)));
+                .orElseGet(() -> new Rejected(new ConversionFailure.InvalidText(charset)));
     }
 
     private static Conversion unpacked(Bytes value) {
@@ -72,8 +72,8 @@ sealed interface Conversion {
                 : new Text(HexDump.of(value.toArray()), Spans.none());
     }
 
-    private static Conversion damaged() {
-        return new Refused(new ConversionFailure.Damaged());
+    private static Conversion corrupt() {
+        return new Rejected(new ConversionFailure.Corrupt());
     }
 
     private static Conversion coloured(Format format, String text) {

@@ -13,14 +13,14 @@ sealed interface ConversionFailure {
     record Impossible(FormatCheck.Reason reason) implements ConversionFailure {}
 
     /** The decoded bytes are not valid in this charset. */
-    record NoText(Charset charset) implements ConversionFailure {}
+    record InvalidText(Charset charset) implements ConversionFailure {}
 
     /** The encoded data is corrupt or too large. */
-    record Damaged() implements ConversionFailure {}
+    record Corrupt() implements ConversionFailure {}
 
     /** The typed text is not valid hex or base64. */
-    record NoBytes() implements ConversionFailure {}
+    record InvalidInput() implements ConversionFailure {}
 
     /** The value is no longer valid base64. */
-    record NoBase64() implements ConversionFailure {}
+    record InvalidBase64() implements ConversionFailure {}
 }

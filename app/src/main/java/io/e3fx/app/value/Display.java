@@ -1,7 +1,7 @@
 package io.e3fx.app.value;
 
 import io.e3fx.app.formats.ByteKind;
-import io.e3fx.app.formats.ByteSpelling;
+import io.e3fx.app.formats.ByteEncoding;
 import java.util.Optional;
 
 /** How a value is shown. */
@@ -30,29 +30,29 @@ enum Display {
     PROTOBUF;
 
     /** The encoding in which this mode edits raw bytes, if it does. */
-    Optional<ByteSpelling> spelling() {
+    Optional<ByteEncoding> encoding() {
         return switch (this) {
-            case HEX -> Optional.of(ByteSpelling.HEX);
-            case BASE64 -> Optional.of(ByteSpelling.BASE64);
+            case HEX -> Optional.of(ByteEncoding.HEX);
+            case BASE64 -> Optional.of(ByteEncoding.BASE64);
             case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
                 Optional.empty();
         };
     }
 
     /** Whether the value can be edited in this mode. */
-    boolean isTyped() {
-        return this == AS_IS || spelling().isPresent();
+    boolean isEditable() {
+        return this == AS_IS || encoding().isPresent();
     }
 
     /** The default mode for a kind of value. */
-    static Display of(ByteKind kind, boolean isTyped) {
+    static Display of(ByteKind kind, boolean isEditable) {
         return switch (kind) {
             case TEXT -> AS_IS;
-            case GZIP -> isTyped ? HEX : UNPACKED;
-            case KUBERNETES -> isTyped ? HEX : OBJECT;
-            case KUBERNETES_JSON -> isTyped ? AS_IS : OBJECT;
-            case PROTOBUF -> isTyped ? HEX : PROTOBUF;
-            case ENCRYPTED, OTHER -> isTyped ? HEX : BYTES;
+            case GZIP -> isEditable ? HEX : UNPACKED;
+            case KUBERNETES -> isEditable ? HEX : OBJECT;
+            case KUBERNETES_JSON -> isEditable ? AS_IS : OBJECT;
+            case PROTOBUF -> isEditable ? HEX : PROTOBUF;
+            case ENCRYPTED, OTHER -> isEditable ? HEX : BYTES;
         };
     }
 }

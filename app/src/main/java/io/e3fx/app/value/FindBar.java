@@ -65,7 +65,7 @@ final class FindBar extends VBox implements AutoCloseable {
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         query.setOnAction(_ -> model.next());
         replacement.setOnAction(_ -> model.replace());
-        subscriptions.add(model.findingsProperty().subscribe(this::tell));
+        subscriptions.add(model.findingsProperty().subscribe(this::showFindings));
         Nodes.show(this, false);
     }
 
@@ -74,7 +74,7 @@ final class FindBar extends VBox implements AutoCloseable {
      *
      * @param withReplacement whether to show the replacement row
      */
-    void ask(boolean withReplacement) {
+    void prompt(boolean withReplacement) {
         Nodes.show(second, withReplacement);
         Nodes.show(this, true);
         model.open();
@@ -111,29 +111,29 @@ final class FindBar extends VBox implements AutoCloseable {
         }
     }
 
-    private void tell(Findings now) {
-        boolean isWrong = now.trouble().isPresent();
-        Nodes.style(count, "field-problem", isWrong);
-        String text = now.trouble().map(this::trouble).orElseGet(() -> counted(now));
+    private void showFindings(Findings now) {
+        boolean isFailed = now.failure().isPresent();
+        Nodes.style(count, "field-problem", isFailed);
+        String text = now.failure().map(this::errorText).orElseGet(() -> counted(now));
         count.setText(text);
         count.setTooltip(
-                now.trouble().orElse(null) instanceof TextSearch.Result.Wrong wrong
-                        ? new Tooltip(wrong.message())
+                now.failure().orElse(null) instanceof TextSearch.Result.InvalidPattern invalid
+                        ? new Tooltip(invalid.message())
                         : null);
     }
 
-    private String trouble(TextSearch.Result result) {
-        return texts.get(result instanceof TextSearch.Result.Wrong ? "find.wrong" : "find.tooMuch");
+    private String errorText(TextSearch.Result result) {
+        return texts.get(result instanceof TextSearch.Result.InvalidPattern ? "find.wrong" : "find.tooMuch");
     }
 
     private String counted(Findings now) {
         if (model.queryProperty().get().isEmpty()) {
             return "";
         }
-        int found = now.places().count();
-        String total = now.isCut() ? texts.get("find.orMore", found) : String.valueOf(found);
+        int found = now.matches().count();
+        String total = now.isTruncated() ? texts.get("find.orMore", found) : String.valueOf(found);
         if (found == 0) {
-            return now.isUnderWay() ? "" : texts.get("find.none");
+            return now.isRunning() ? "" : texts.get("find.none");
         }
         return now.current() < 0
                 ? texts.get("find.found", total)

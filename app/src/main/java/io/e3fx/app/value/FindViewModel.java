@@ -22,17 +22,17 @@ import javafx.util.Subscription;
 final class FindViewModel implements AutoCloseable {
 
     /** The debounce delay before a search starts. */
-    private static final Duration QUIET = Duration.ofMillis(80);
+    private static final Duration DEBOUNCE = Duration.ofMillis(80);
 
     /**
      * The state of a search. Immutable.
      *
-     * @param places the matching ranges
+     * @param matches the matching ranges
      * @param current the index of the selected match, or -1 for none
-     * @param isCut whether there may be more matches
-     * @param trouble the failure, if the search failed
+     * @param isTruncated whether there may be more matches
+     * @param failure the failure, if the search failed
      */
-    record Findings(Spans places, int current, boolean isCut, Optional<Result> trouble, boolean isUnderWay) {
+    record Findings(Spans matches, int current, boolean isTruncated, Optional<Result> failure, boolean isRunning) {
         static final Findings NONE = new Findings(Spans.none(), -1, false, Optional.empty(), false);
     }
 
@@ -61,9 +61,9 @@ final class FindViewModel implements AutoCloseable {
         this.buffer = buffer;
         searching = new Latest(context.background());
         replacing = new Latest(context.background());
-        query.subscribe((_, _) -> asked());
-        matchesCase.subscribe((_, _) -> asked());
-        isExpression.subscribe((_, _) -> asked());
+        query.subscribe((_, _) -> queryChanged());
+        matchesCase.subscribe((_, _) -> queryChanged());
+        isExpression.subscribe((_, _) -> queryChanged());
         following = buffer.stateProperty().subscribe((before, now) -> changed(before, now));
     }
 
@@ -93,9 +93,9 @@ final class FindViewModel implements AutoCloseable {
         isOpen = true;
         TextBuffer.State now = buffer.stateProperty().get();
         origin = now.from();
-        String chosen = now.to() - now.from() > 200 ? "" : now.chosen();
-        if (!chosen.isEmpty() && chosen.indexOf('\n') < 0) {
-            query.set(chosen);
+        String selected = now.to() - now.from() > 200 ? "" : now.selectedText();
+        if (!selected.isEmpty() && selected.indexOf('\n') < 0) {
+            query.set(selected);
         }
         search(Step.FIRST, Duration.ZERO);
     }
@@ -121,12 +121,12 @@ final class FindViewModel implements AutoCloseable {
     /** Replaces the selected match and moves to the next one. */
     void replace() {
         Findings now = findings.get();
-        if (now.isUnderWay() || now.current() < 0) {
+        if (now.isRunning() || now.current() < 0) {
             step(Step.NEXT);
             return;
         }
-        int from = now.places().from(now.current());
-        int to = now.places().to(now.current());
+        int from = now.matches().from(now.current());
+        int to = now.matches().to(now.current());
         String text = buffer.text();
         TextSearch search = search();
         String by = replacement.get();
@@ -135,7 +135,7 @@ final class FindViewModel implements AutoCloseable {
                 buffer.replace(from, to, done.text());
                 search(Step.NEXT, Duration.ZERO);
             } else {
-                tell(result);
+                publish(result);
             }
         });
     }
@@ -149,7 +149,7 @@ final class FindViewModel implements AutoCloseable {
             if (result instanceof Result.Replaced done && text.equals(buffer.text())) {
                 buffer.change(done.text());
             } else {
-                tell(result);
+                publish(result);
             }
         });
     }
@@ -167,75 +167,75 @@ final class FindViewModel implements AutoCloseable {
                 isExpression.get() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS);
     }
 
-    private void asked() {
+    private void queryChanged() {
         if (isOpen) {
-            search(Step.FIRST, QUIET);
+            search(Step.FIRST, DEBOUNCE);
         }
     }
 
     private void changed(TextBuffer.State before, TextBuffer.State now) {
         if (isOpen && !before.text().equals(now.text())) {
-            search(Step.NONE, QUIET);
+            search(Step.NONE, DEBOUNCE);
         }
     }
 
-    private void search(Step step, Duration quiet) {
+    private void search(Step step, Duration delay) {
         wanted = step;
         String text = buffer.text();
         TextSearch search = search();
         Findings now = findings.get();
-        findings.set(new Findings(now.places(), -1, now.isCut(), Optional.empty(), true));
-        searching.run(quiet, () -> search.find(text), result -> {
+        findings.set(new Findings(now.matches(), -1, now.isTruncated(), Optional.empty(), true));
+        searching.run(delay, () -> search.find(text), result -> {
             searched = text;
-            tell(result);
+            publish(result);
         });
     }
 
-    private void tell(Result result) {
+    private void publish(Result result) {
         switch (result) {
             case Result.Found found -> {
-                findings.set(new Findings(found.places(), -1, found.isCut(), Optional.empty(), false));
-                take(wanted);
+                findings.set(new Findings(found.matches(), -1, found.isTruncated(), Optional.empty(), false));
+                selectMatch(wanted);
             }
             case Result.Replaced _ -> {}
-            case Result.Wrong _, Result.TooMuch _ ->
+            case Result.InvalidPattern _, Result.LimitExceeded _ ->
                 findings.set(new Findings(Spans.none(), -1, false, Optional.of(result), false));
         }
     }
 
     private void step(Step step) {
-        if (findings.get().isUnderWay()) {
+        if (findings.get().isRunning()) {
             wanted = step;
         } else if (!searched.equals(buffer.text()) || !isOpen) {
             isOpen = true;
             search(step, Duration.ZERO);
         } else {
-            take(step);
+            selectMatch(step);
         }
     }
 
-    private void take(Step step) {
+    private void selectMatch(Step step) {
         wanted = Step.NONE;
-        Spans places = findings.get().places();
+        Spans matches = findings.get().matches();
         TextBuffer.State now = buffer.stateProperty().get();
-        int count = places.count();
+        int count = matches.count();
         if (count == 0 || step == Step.NONE) {
             return;
         }
         int number = switch (step) {
-            case NONE, FIRST -> places.firstBehind(origin);
-            case NEXT -> firstFrom(places, now.to());
-            case PREVIOUS -> firstFrom(places, now.from()) - 1;
+            case NONE, FIRST -> matches.firstEndingAfter(origin);
+            case NEXT -> firstFrom(matches, now.to());
+            case PREVIOUS -> firstFrom(matches, now.from()) - 1;
         };
         int current = Math.floorMod(number, count);
-        buffer.select(places.from(current), places.to(current));
-        origin = places.from(current);
-        findings.set(new Findings(places, current, findings.get().isCut(), Optional.empty(), false));
+        buffer.select(matches.from(current), matches.to(current));
+        origin = matches.from(current);
+        findings.set(new Findings(matches, current, findings.get().isTruncated(), Optional.empty(), false));
     }
 
     /** Returns the first match that starts at or after the offset. */
-    private static int firstFrom(Spans places, int place) {
-        int number = places.firstBehind(place);
-        return number < places.count() && places.from(number) < place ? number + 1 : number;
+    private static int firstFrom(Spans matches, int offset) {
+        int number = matches.firstEndingAfter(offset);
+        return number < matches.count() && matches.from(number) < offset ? number + 1 : number;
     }
 }

@@ -27,7 +27,7 @@ public final class Finder implements AutoCloseable {
         model = new FindViewModel(context, buffer);
         bar = new FindBar(model, context.texts(), back);
         subscriptions.add(bar::close);
-        subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.places(), now.current())));
+        subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.matches(), now.current())));
     }
 
     /** The bar to place above the text. It manages its own visibility. */
@@ -43,12 +43,12 @@ public final class Finder implements AutoCloseable {
 
     /** Opens the find bar. */
     public void find() {
-        bar.ask(false);
+        bar.prompt(false);
     }
 
     /** Opens the find bar, with the replacement row if the text is editable. */
     public void replace() {
-        bar.ask(isEditable);
+        bar.prompt(isEditable);
     }
 
     /** Moves to the next match, or opens the find bar if the query is empty. */

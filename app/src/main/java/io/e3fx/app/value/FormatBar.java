@@ -45,7 +45,7 @@ final class FormatBar extends HBox implements AutoCloseable {
     private final MenuButton format = new MenuButton();
     private final MenuButton display = new MenuButton();
     private final MenuButton charset = new MenuButton();
-    private final Button layOut;
+    private final Button prettyPrint;
     private final Button minify;
     private final Label valid;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -59,7 +59,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         menu(format, "value-format", "value.format");
         menu(display, "value-display", "value.display");
         menu(charset, "value-charset", "value.charset");
-        layOut = action(Icon.LAY_OUT, "value.layOut", "lay-out", model::layOut);
+        prettyPrint = action(Icon.LAY_OUT, "value.layOut", "lay-out", model::prettyPrint);
         minify = action(Icon.MINIFY, "value.minify", "minify", model::minify);
         valid = Nodes.label(texts.get("value.valid"), "value-valid");
         valid.setGraphic(new IconView(Icon.CHECK));
@@ -73,7 +73,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         wrap.setAccessibleText(texts.get("value.wrap"));
         wrap.selectedProperty().bindBidirectional(wraps);
         subscriptions.add(() -> wrap.selectedProperty().unbindBidirectional(wraps));
-        getChildren().addAll(format, display, charset, layOut, minify, valid, Nodes.spacer(), search, wrap);
+        getChildren().addAll(format, display, charset, prettyPrint, minify, valid, Nodes.spacer(), search, wrap);
         subscriptions.add(model.stateProperty().subscribe(this::show));
     }
 
@@ -83,13 +83,13 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     private void show(ValueState now) {
-        boolean isLeft = !Formats.hasRules(now.format());
-        layOut.setDisable(isLeft);
-        minify.setDisable(isLeft);
+        boolean isUnsupported = !Formats.hasRules(now.format());
+        prettyPrint.setDisable(isUnsupported);
+        minify.setDisable(isUnsupported);
         Nodes.show(
                 valid,
                 now.check().filter(check -> check instanceof FormatCheck.Valid).isPresent());
-        Offer offer = new Offer(now.display(), now.charset(), now.chosen(), now.facts());
+        Offer offer = new Offer(now.display(), now.charset(), now.selected(), now.facts());
         if (shown.filter(offer::equals).isEmpty()) {
             shown = Optional.of(offer);
             offer(now);
@@ -110,7 +110,7 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     /** The state that the menus depend on, so that they are not rebuilt on every keystroke. */
-    private record Offer(Display display, Charset charset, Optional<Format> chosen, ValueState.Facts facts) {}
+    private record Offer(Display display, Charset charset, Optional<Format> selected, ValueState.Facts facts) {}
 
     private List<RadioMenuItem> charsets(ValueState now) {
         ToggleGroup group = new ToggleGroup();
@@ -127,15 +127,15 @@ final class FormatBar extends HBox implements AutoCloseable {
                 texts.get(
                         "value.format.detected",
                         texts.get("format." + now.facts().detected())),
-                now.chosen().isEmpty(),
-                () -> model.choose(Optional.empty())));
+                now.selected().isEmpty(),
+                () -> model.selectFormat(Optional.empty())));
         items.add(new SeparatorMenuItem());
         for (Format one : Format.values()) {
             items.add(item(
                     group,
                     texts.get("format." + one),
-                    now.chosen().filter(one::equals).isPresent(),
-                    () -> model.choose(Optional.of(one))));
+                    now.selected().filter(one::equals).isPresent(),
+                    () -> model.selectFormat(Optional.of(one))));
         }
         return items;
     }
@@ -160,10 +160,10 @@ final class FormatBar extends HBox implements AutoCloseable {
         };
     }
 
-    private static RadioMenuItem item(ToggleGroup group, String text, boolean isChosen, Runnable action) {
+    private static RadioMenuItem item(ToggleGroup group, String text, boolean isSelected, Runnable action) {
         RadioMenuItem item = new RadioMenuItem(text);
         item.setToggleGroup(group);
-        item.setSelected(isChosen);
+        item.setSelected(isSelected);
         item.setOnAction(_ -> action.run());
         return item;
     }

@@ -52,7 +52,7 @@ final class GoToLineBar extends HBox {
         Nodes.show(this, false);
     }
 
-    void ask() {
+    void prompt() {
         range.setText(texts.get("goToLine.range", view.lineCount()));
         range.getStyleClass().remove("field-problem");
         Nodes.show(this, true);

@@ -28,12 +28,12 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private final Texts texts;
     private final DisclosureBoxes boxes;
     private final StackPane picture = new StackPane();
-    private final Label sentence = Nodes.label("", "problem-sentence");
+    private final Label message = Nodes.label("", "problem-sentence");
     private final Button jump = new Button();
     private final Button back = new Button();
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<FormatCheck.Invalid> place = Optional.empty();
-    private Optional<Icon> said = Optional.empty();
+    private Optional<Icon> shownIcon = Optional.empty();
 
     /** Moves the cursor to a position in the value. */
     interface Jump {
@@ -46,11 +46,11 @@ final class ProblemBar extends HBox implements AutoCloseable {
         boxes = new DisclosureBoxes(texts, model::disclose);
         getStyleClass().add("problem-bar");
         setAlignment(Pos.CENTER_LEFT);
-        sentence.setMinWidth(0);
-        sentence.setWrapText(true);
+        message.setMinWidth(0);
+        message.setWrapText(true);
         Tooltip whole = new Tooltip();
-        whole.textProperty().bind(sentence.textProperty());
-        sentence.setTooltip(whole);
+        whole.textProperty().bind(message.textProperty());
+        message.setTooltip(whole);
         jump.setId("value-problem");
         jump.setText(texts.get("value.jump"));
         back.setId("value-as-is");
@@ -64,7 +64,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
             place.ifPresent(error -> jumping.to(error.line(), error.column()));
         });
         back.setOnAction(_ -> model.showAs(Display.AS_IS));
-        getChildren().addAll(picture, sentence, Nodes.spacer(), boxes, jump, back);
+        getChildren().addAll(picture, message, Nodes.spacer(), boxes, jump, back);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(model.valueProperty()
                 .subscribe((_, _) -> show(model.stateProperty().get())));
@@ -82,9 +82,9 @@ final class ProblemBar extends HBox implements AutoCloseable {
         Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
         boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
         if (now.failure().isPresent()) {
-            refused(now, now.failure().get());
+            showFailure(now, now.failure().get());
         } else if (encrypted.isPresent()) {
-            say(
+            showMessage(
                     Icon.INFO,
                     "info",
                     texts.get(
@@ -92,7 +92,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
                             encrypted.get().provider(),
                             encrypted.get().keyName()));
         } else if (now.display() != Display.AS_IS) {
-            say(Icon.INFO, "info", texts.get("display.remark." + now.display()));
+            showMessage(Icon.INFO, "info", texts.get("display.remark." + now.display()));
         } else {
             checked(now, now.check());
         }
@@ -105,32 +105,32 @@ final class ProblemBar extends HBox implements AutoCloseable {
             case FormatCheck.Invalid invalid -> invalid(now, invalid);
             case FormatCheck.Unchecked(FormatCheck.Reason reason)
             when reason == FormatCheck.Reason.TOO_LARGE || reason == FormatCheck.Reason.TOO_DEEP ->
-                say(Icon.INFO, "info", texts.get("value.unchecked." + reason, formatName(now)));
+                showMessage(Icon.INFO, "info", texts.get("value.unchecked." + reason, formatName(now)));
             case FormatCheck.Unchecked _, FormatCheck.Valid _ -> Nodes.show(this, false);
             case null -> Nodes.show(this, false);
         }
     }
 
-    private void refused(ValueState now, ConversionFailure failure) {
+    private void showFailure(ValueState now, ConversionFailure failure) {
         switch (failure) {
             case ConversionFailure.Broken broken -> invalid(now, broken.error());
             case ConversionFailure.Impossible impossible ->
-                say(Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
-            case ConversionFailure.NoText noText ->
-                say(
+                showMessage(Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
+            case ConversionFailure.InvalidText invalidText ->
+                showMessage(
                         Icon.WARNING,
                         "warning",
-                        texts.get("value.refused.charset", noText.charset().name()));
-            case ConversionFailure.Damaged _ -> say(Icon.WARNING, "warning", texts.get("value.refused.damaged"));
-            case ConversionFailure.NoBytes _ ->
-                say(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
-            case ConversionFailure.NoBase64 _ -> say(Icon.WARNING, "warning", texts.get("value.refused.base64"));
+                        texts.get("value.refused.charset", invalidText.charset().name()));
+            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.damaged"));
+            case ConversionFailure.InvalidInput _ ->
+                showMessage(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
+            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.base64"));
         }
     }
 
     private void invalid(ValueState now, FormatCheck.Invalid error) {
         place = Optional.of(error);
-        say(
+        showMessage(
                 Icon.ERROR,
                 "danger",
                 texts.get(
@@ -145,13 +145,13 @@ final class ProblemBar extends HBox implements AutoCloseable {
         return texts.get("format." + now.format());
     }
 
-    private void say(Icon icon, String tone, String text) {
+    private void showMessage(Icon icon, String tone, String text) {
         TONES.forEach(name -> Nodes.style(this, name, name.equals(tone)));
-        if (said.filter(icon::equals).isEmpty()) {
-            said = Optional.of(icon);
+        if (shownIcon.filter(icon::equals).isEmpty()) {
+            shownIcon = Optional.of(icon);
             picture.getChildren().setAll(new IconView(icon));
         }
-        sentence.setText(text);
+        message.setText(text);
         Nodes.show(this, true);
     }
 }

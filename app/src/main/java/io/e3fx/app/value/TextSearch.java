@@ -16,27 +16,27 @@ import java.util.regex.PatternSyntaxException;
 record TextSearch(String query, Case caseRule, Kind kind) {
 
     /** More matches than a user would step through. The displayed count indicates when this limit is reached. */
-    static final int MOST_FOUND = 10_000;
+    static final int MAX_MATCHES = 10_000;
 
     /** Replacing is aborted beyond this length, which is too large for a value. */
-    static final int LONGEST_RESULT = 8_000_000;
+    static final int MAX_RESULT_CHARS = 8_000_000;
 
     sealed interface Result {
         /**
          * The matches.
          *
-         * @param isCut whether there may be more
+         * @param isTruncated whether there may be more
          */
-        record Found(Spans places, boolean isCut) implements Result {}
+        record Found(Spans matches, boolean isTruncated) implements Result {}
 
         /** The whole text after replacing all matches, or the replacement for a single match. */
         record Replaced(String text, int count) implements Result {}
 
         /** The regular expression or replacement is invalid. The message comes from its parser. */
-        record Wrong(String message) implements Result {}
+        record InvalidPattern(String message) implements Result {}
 
         /** The search timed out, or its result would be too large. */
-        record TooMuch() implements Result {}
+        record LimitExceeded() implements Result {}
     }
 
     private interface Work {
@@ -46,24 +46,24 @@ record TextSearch(String query, Case caseRule, Kind kind) {
     /** Finds all non-empty matches. */
     Result find(String text) {
         return guarded(text, matcher -> {
-            Spans.Builder places = new Spans.Builder(64);
+            Spans.Builder matches = new Spans.Builder(64);
             while (matcher.find()) {
-                if (places.count() == MOST_FOUND) {
-                    return new Result.Found(places.build(), true);
+                if (matches.count() == MAX_MATCHES) {
+                    return new Result.Found(matches.build(), true);
                 }
-                places.add(matcher.start(), matcher.end(), 0);
+                matches.add(matcher.start(), matcher.end(), 0);
             }
-            return new Result.Found(places.build(), false);
+            return new Result.Found(matches.build(), false);
         });
     }
 
-    /** Returns the replacement for one match, or {@link Result.TooMuch} if the range no longer matches. */
+    /** Returns the replacement for one match, or {@link Result.LimitExceeded} if the range no longer matches. */
     Result replacement(String text, int from, int to, String by) {
         return guarded(text, matcher -> {
             matcher.useTransparentBounds(true).useAnchoringBounds(false);
             matcher.region(from, text.length());
             if (!matcher.lookingAt() || matcher.end() != to) {
-                return new Result.TooMuch();
+                return new Result.LimitExceeded();
             }
             StringBuilder out = new StringBuilder();
             matcher.appendReplacement(out, replacement(by));
@@ -81,8 +81,8 @@ record TextSearch(String query, Case caseRule, Kind kind) {
                     matcher.appendReplacement(out, replacement(by));
                     count++;
                 }
-                if (out.length() > LONGEST_RESULT) {
-                    return new Result.TooMuch();
+                if (out.length() > MAX_RESULT_CHARS) {
+                    return new Result.LimitExceeded();
                 }
             }
             matcher.appendTail(out);
@@ -99,11 +99,11 @@ record TextSearch(String query, Case caseRule, Kind kind) {
             return new Result.Found(Spans.none(), false);
         }
         try {
-            return TimedPattern.of(query, caseRule, kind).on(text, work::on).orElseGet(Result.TooMuch::new);
-        } catch (PatternSyntaxException wrong) {
-            return new Result.Wrong(wrong.getDescription());
-        } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
-            return new Result.Wrong(String.valueOf(wrong.getMessage()));
+            return TimedPattern.of(query, caseRule, kind).on(text, work::on).orElseGet(Result.LimitExceeded::new);
+        } catch (PatternSyntaxException invalid) {
+            return new Result.InvalidPattern(invalid.getDescription());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+            return new Result.InvalidPattern(String.valueOf(invalid.getMessage()));
         }
     }
 }

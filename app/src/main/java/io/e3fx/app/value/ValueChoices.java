@@ -12,7 +12,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 public final class ValueChoices {
 
     /** More keys than a user would set formats for by hand. Beyond this limit, the oldest entry is evicted. */
-    static final int MOST_KEYS = 1_000;
+    static final int MAX_KEYS = 1_000;
 
     private final BooleanProperty wraps = new SimpleBooleanProperty(true);
     private final Map<Key, Format> formats = new LinkedHashMap<>();
@@ -28,10 +28,10 @@ public final class ValueChoices {
     }
 
     /** Sets the key's format; empty restores automatic detection. */
-    void choose(Key key, Optional<Format> format) {
+    void selectFormat(Key key, Optional<Format> format) {
         formats.remove(key);
-        format.ifPresent(chosen -> formats.put(key, chosen));
-        if (formats.size() > MOST_KEYS) {
+        format.ifPresent(selected -> formats.put(key, selected));
+        if (formats.size() > MAX_KEYS) {
             formats.remove(formats.keySet().iterator().next());
         }
     }

@@ -94,12 +94,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     /** Asks for a line to go to. */
     public void goToLine() {
-        goToBar.ask();
+        goToBar.prompt();
     }
 
     /** Pretty-prints the draft while editing, and otherwise only the displayed text. */
-    public void layOut() {
-        model.layOut();
+    public void prettyPrint() {
+        model.prettyPrint();
     }
 
     /** Minifies the draft while editing, and otherwise only the displayed text. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A value's display settings and analysis results. Immutable.
  *
  * @param charset the charset for decoded bytes
- * @param chosen the format that the user selected
+ * @param selected the format that the user selected
  * @param facts the detected properties; those of the previous value until the analysis finishes
  * @param check the validation result; absent until it is available
  * @param failure the reason why the last conversion failed
@@ -20,7 +20,7 @@ import java.util.Optional;
 record ValueState(
         Display display,
         Charset charset,
-        Optional<Format> chosen,
+        Optional<Format> selected,
         Facts facts,
         Optional<FormatCheck> check,
         Optional<ConversionFailure> failure,
@@ -45,31 +45,31 @@ record ValueState(
 
     /** The effective format: the selected one, or else the detected one. */
     Format format() {
-        return chosen.orElse(facts.detected());
+        return selected.orElse(facts.detected());
     }
 
     /** Switches the display mode and clears any conversion failure. */
     ValueState shown(Display next, Charset nextCharset) {
-        return new ValueState(next, nextCharset, chosen, facts, check, Optional.empty(), isEditable);
+        return new ValueState(next, nextCharset, selected, facts, check, Optional.empty(), isEditable);
     }
 
-    ValueState chosen(Optional<Format> next) {
+    ValueState selected(Optional<Format> next) {
         return new ValueState(display, charset, next, facts, Optional.empty(), Optional.empty(), isEditable);
     }
 
-    ValueState known(Facts next) {
-        return new ValueState(display, charset, chosen, next, check, failure, isEditable);
+    ValueState withFacts(Facts next) {
+        return new ValueState(display, charset, selected, next, check, failure, isEditable);
     }
 
     ValueState checked(Optional<FormatCheck> next) {
-        return new ValueState(display, charset, chosen, facts, next, failure, isEditable);
+        return new ValueState(display, charset, selected, facts, next, failure, isEditable);
     }
 
-    ValueState refused(Optional<ConversionFailure> next) {
-        return new ValueState(display, charset, chosen, facts, check, next, isEditable);
+    ValueState withFailure(Optional<ConversionFailure> next) {
+        return new ValueState(display, charset, selected, facts, check, next, isEditable);
     }
 
     ValueState editable(boolean next) {
-        return new ValueState(display, charset, chosen, facts, check, failure, next);
+        return new ValueState(display, charset, selected, facts, check, failure, next);
     }
 }

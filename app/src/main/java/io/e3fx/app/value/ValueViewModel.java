@@ -29,10 +29,10 @@ import javafx.util.Subscription;
 final class ValueViewModel implements AutoCloseable {
 
     /** The debounce delay before an edited value is analysed. */
-    private static final Duration QUIET = Duration.ofMillis(150);
+    private static final Duration DEBOUNCE = Duration.ofMillis(150);
 
     /** Values up to this length are highlighted synchronously, which takes less than a frame and avoids flicker. */
-    static final int LITTLE = 8_000;
+    static final int MAX_SYNC_HIGHLIGHT_BYTES = 8_000;
 
     private final ValueChoices choices;
     private final TextBuffer buffer = new TextBuffer();
@@ -41,23 +41,23 @@ final class ValueViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
     private final ReadOnlyBooleanWrapper broken = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Disclosure> disclosure = new ReadOnlyObjectWrapper<>(Disclosure.NONE);
-    private final Latest looking;
+    private final Latest analysing;
     private final Latest converting;
     private final Subscription typing;
     private Key key = Key.ROOT;
     private long modRevision;
 
     /** The format that the last analysis detected. */
-    private Format told = Format.PLAIN;
+    private Format lastDetected = Format.PLAIN;
 
     private boolean isShowing;
     private boolean mayType;
 
     ValueViewModel(ValueContext context) {
         choices = context.choices();
-        looking = new Latest(context.background());
+        analysing = new Latest(context.background());
         converting = new Latest(context.background());
-        typing = buffer.stateProperty().subscribe((before, now) -> taken(before, now));
+        typing = buffer.stateProperty().subscribe((before, now) -> edited(before, now));
     }
 
     /** The displayed text, which the user edits. */
@@ -121,20 +121,20 @@ final class ValueViewModel implements AutoCloseable {
         key = newKey;
         value.set(newValue);
         if (!isSameKey) {
-            told = Format.PLAIN;
+            lastDetected = Format.PLAIN;
             disclosure.set(new Disclosure(disclosure.get().managedFields(), false));
         }
         ByteKind kind = ByteKind.of(newValue);
         Display natural = Display.of(kind, mayType);
-        ValueState now = state.get().refused(Optional.empty()).checked(Optional.empty());
-        boolean isOther = !isSameKey || kind != now.facts().bytes();
-        ValueState known = isSameKey ? now : now.chosen(choices.format(newKey));
+        ValueState now = state.get().withFailure(Optional.empty()).checked(Optional.empty());
+        boolean isChanged = !isSameKey || kind != now.facts().bytes();
+        ValueState known = isSameKey ? now : now.selected(choices.format(newKey));
         state.set(
-                isOther
+                isChanged
                         ? known.shown(natural, now.charset())
-                                .known(new Facts(atFirstSight(newValue, kind), false, kind))
+                                .withFacts(new Facts(guessFormat(newValue, kind), false, kind))
                         : known);
-        if (isOther && natural != Display.AS_IS) {
+        if (isChanged && natural != Display.AS_IS) {
             showText("", Spans.none(), false);
         }
         if (state.get().display() == Display.AS_IS) {
@@ -142,16 +142,16 @@ final class ValueViewModel implements AutoCloseable {
         } else {
             convert(state.get().display(), state.get().charset());
         }
-        look(Duration.ZERO);
+        analyse(Duration.ZERO);
         updateEditable();
     }
 
     /** Enables or disables editing. Enabling it switches to an editable display mode. */
     void setEditable(boolean isEditable) {
-        boolean isOther = isEditable != mayType;
+        boolean isChanged = isEditable != mayType;
         mayType = isEditable;
         ByteKind kind = state.get().facts().bytes();
-        if (isOther && (isEditable || kind != ByteKind.TEXT)) {
+        if (isChanged && (isEditable || kind != ByteKind.TEXT)) {
             Display natural = Display.of(kind, isEditable);
             if (natural == Display.OBJECT) {
                 // The stored form of a Secret must not stay on screen while it is decoded.
@@ -164,10 +164,10 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     /** Overrides the format; empty restores automatic detection. */
-    void choose(Optional<Format> format) {
-        choices.choose(key, format);
-        state.set(state.get().chosen(format));
-        look(Duration.ZERO);
+    void selectFormat(Optional<Format> format) {
+        choices.selectFormat(key, format);
+        state.set(state.get().selected(format));
+        analyse(Duration.ZERO);
         Display display = state.get().display();
         if (display == Display.LAID_OUT || display == Display.MINIFIED) {
             convert(display, state.get().charset());
@@ -186,17 +186,17 @@ final class ValueViewModel implements AutoCloseable {
             return;
         }
         converting.cancel();
-        boolean isOther = state.get().display() != Display.AS_IS;
+        boolean isChanged = state.get().display() != Display.AS_IS;
         state.set(state.get().shown(Display.AS_IS, state.get().charset()));
-        if (isOther) {
+        if (isChanged) {
             showText(value.get().text(), Spans.none(), false);
-            look(Duration.ZERO);
+            analyse(Duration.ZERO);
         }
         updateEditable();
     }
 
     /** Pretty-prints the value if it is editable, and otherwise only the displayed text. */
-    void layOut() {
+    void prettyPrint() {
         reformat(Display.LAID_OUT);
     }
 
@@ -208,7 +208,7 @@ final class ValueViewModel implements AutoCloseable {
     @Override
     public void close() {
         typing.unsubscribe();
-        looking.cancel();
+        analysing.cancel();
         converting.cancel();
     }
 
@@ -220,7 +220,7 @@ final class ValueViewModel implements AutoCloseable {
         Bytes text = value.get();
         Format format = state.get().format();
         Charset charset = state.get().charset();
-        state.set(state.get().refused(Optional.empty()));
+        state.set(state.get().withFailure(Optional.empty()));
         converting.run(() -> Conversion.of(wanted, format, charset, text, 0, Disclosure.NONE), result -> {
             switch (result) {
                 case Conversion.Text done -> {
@@ -228,7 +228,7 @@ final class ValueViewModel implements AutoCloseable {
                         buffer.change(done.text());
                     }
                 }
-                case Conversion.Refused refused -> refuse(refused.failure());
+                case Conversion.Rejected rejected -> fail(rejected.failure());
             }
         });
     }
@@ -236,11 +236,11 @@ final class ValueViewModel implements AutoCloseable {
     private void convert(Display wanted, Charset charset) {
         Bytes text = value.get();
         Format format = state.get().format();
-        if (wanted.spelling().isPresent()) {
+        if (wanted.encoding().isPresent()) {
             // Convert synchronously, so that the user cannot type before the encoded text appears.
             converting.cancel();
             state.set(state.get().shown(wanted, charset));
-            showText(wanted.spelling().get().spell(text), Spans.none(), false);
+            showText(wanted.encoding().get().encode(text), Spans.none(), false);
             updateEditable();
             return;
         }
@@ -252,27 +252,27 @@ final class ValueViewModel implements AutoCloseable {
                     state.set(state.get().shown(wanted, charset));
                     showText(done.text(), done.colours(), false);
                 }
-                case Conversion.Refused refused -> {
+                case Conversion.Rejected rejected -> {
                     if (state.get().facts().bytes().isText()) {
                         showAs(Display.AS_IS);
                     } else {
                         state.set(state.get().shown(Display.BYTES, charset));
                         showText(HexDump.of(text.toArray()), Spans.none(), false);
                     }
-                    refuse(refused.failure());
+                    fail(rejected.failure());
                 }
             }
             updateEditable();
         });
     }
 
-    private void refuse(ConversionFailure failure) {
-        state.set(state.get().refused(Optional.of(failure)));
+    private void fail(ConversionFailure failure) {
+        state.set(state.get().withFailure(Optional.of(failure)));
     }
 
-    private void showText(String text, Spans parts, boolean keepsPlace) {
+    private void showText(String text, Spans parts, boolean keepsCaret) {
         isShowing = true;
-        int caret = keepsPlace ? buffer.stateProperty().get().caret() : 0;
+        int caret = keepsCaret ? buffer.stateProperty().get().caret() : 0;
         buffer.show(text);
         buffer.select(caret, caret);
         isShowing = false;
@@ -280,63 +280,63 @@ final class ValueViewModel implements AutoCloseable {
         colours.set(parts);
     }
 
-    private void taken(TextBuffer.State before, TextBuffer.State now) {
+    private void edited(TextBuffer.State before, TextBuffer.State now) {
         if (!isShowing && !before.text().equals(now.text())) {
             Optional<Bytes> typed = state.get()
                     .display()
-                    .spelling()
-                    .map(spelling -> spelling.value(now.text()))
+                    .encoding()
+                    .map(encoding -> encoding.value(now.text()))
                     .orElseGet(() -> Optional.of(Bytes.of(now.text())));
             broken.set(typed.isEmpty());
             state.set(state.get()
-                    .refused(typed.isEmpty() ? Optional.of(new ConversionFailure.NoBytes()) : Optional.empty()));
+                    .withFailure(typed.isEmpty() ? Optional.of(new ConversionFailure.InvalidInput()) : Optional.empty()));
             typed.ifPresent(value::set);
-            look(QUIET);
+            analyse(DEBOUNCE);
         }
     }
 
-    private static Format atFirstSight(Bytes value, ByteKind kind) {
-        return kind.isText() && value.size() <= LITTLE ? Format.atFirstSight(value.text()) : Format.PLAIN;
+    private static Format guessFormat(Bytes value, ByteKind kind) {
+        return kind.isText() && value.size() <= MAX_SYNC_HIGHLIGHT_BYTES ? Format.guess(value.text()) : Format.PLAIN;
     }
 
     /**
      * Detects the format, highlights and validates in the background. The previous format applies until that finishes.
      */
-    private void look(Duration quiet) {
+    private void analyse(Duration delay) {
         Bytes shown = value.get();
-        Optional<Format> chosen = state.get().chosen();
-        Format before = told;
-        if (shown.size() <= LITTLE && state.get().display() == Display.AS_IS) {
+        Optional<Format> selected = state.get().selected();
+        Format before = lastDetected;
+        if (shown.size() <= MAX_SYNC_HIGHLIGHT_BYTES && state.get().display() == Display.AS_IS) {
             colours.set(Colours.of(state.get().format(), shown.text()));
         }
-        looking.run(quiet, () -> Look.at(shown, chosen, before), this::looked);
+        analysing.run(delay, () -> Analysis.at(shown, selected, before), this::analysed);
     }
 
-    private void looked(Look look) {
-        told = look.facts().detected();
-        state.set(state.get().known(look.facts()).checked(Optional.of(look.check())));
+    private void analysed(Analysis analyse) {
+        lastDetected = analyse.facts().detected();
+        state.set(state.get().withFacts(analyse.facts()).checked(Optional.of(analyse.check())));
         if (state.get().display() == Display.AS_IS) {
-            colours.set(look.colours());
+            colours.set(analyse.colours());
         }
     }
 
     private void updateEditable() {
         Display display = state.get().display();
         // Typing into the text of binary data would replace its invalid bytes.
-        boolean isLossless = display.spelling().isPresent() || value.get().isText();
-        state.set(state.get().editable(mayType && display.isTyped() && isLossless));
+        boolean isLossless = display.encoding().isPresent() || value.get().isText();
+        state.set(state.get().editable(mayType && display.isEditable() && isLossless));
     }
 
     /** The result of analysing a value. */
-    private record Look(Facts facts, Spans colours, FormatCheck check) {
-        static Look at(Bytes value, Optional<Format> chosen, Format before) {
+    private record Analysis(Facts facts, Spans colours, FormatCheck check) {
+        static Analysis at(Bytes value, Optional<Format> selected, Format before) {
             ByteKind kind = ByteKind.of(value);
             String text = value.text();
             Format detected = kind.isText() ? Format.of(text, before) : Format.PLAIN;
             boolean isBase64 =
                     detected == Format.PLAIN && Base64Content.of(text).isPresent();
-            Format format = chosen.orElse(detected);
-            return new Look(new Facts(detected, isBase64, kind), Colours.of(format, text), Formats.check(format, text));
+            Format format = selected.orElse(detected);
+            return new Analysis(new Facts(detected, isBase64, kind), Colours.of(format, text), Formats.check(format, text));
         }
     }
 }

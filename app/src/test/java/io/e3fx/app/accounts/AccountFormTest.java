@@ -2,7 +2,7 @@ package io.e3fx.app.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.accounts.AccountForm.Wrong;
+import io.e3fx.app.accounts.AccountForm.Violation;
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Accounts;
@@ -25,52 +25,52 @@ class AccountFormTest {
     private static final Accounts NOW =
             new Accounts(false, Accounts.Scope.ALL, List.of(ANN), List.of(new Role("a", List.of())));
 
-    private static AccountForm form(String name, String password, String again, Keys keys) {
-        return new AccountForm(name, password, again, Set.of("b", "c"), new Permission(keys, Access.READ));
+    private static AccountForm form(String name, String password, String confirmation, Keys keys) {
+        return new AccountForm(name, password, confirmation, Set.of("b", "c"), new Permission(keys, Access.READ));
     }
 
-    private static Optional<Wrong> user(String name, String password, String again) {
-        return form(name, password, again, APP.keys()).wrong(Action.ADD_USER, NOW);
+    private static Optional<Violation> user(String name, String password, String confirmation) {
+        return form(name, password, confirmation, APP.keys()).validate(Action.ADD_USER, NOW);
     }
 
-    private static Optional<Wrong> role(String name, Keys keys) {
-        return form(name, "", "", keys).wrong(Action.ADD_ROLE, NOW);
+    private static Optional<Violation> role(String name, Keys keys) {
+        return form(name, "", "", keys).validate(Action.ADD_ROLE, NOW);
     }
 
     @Test
-    void aUserNeedsANameOfItsOwnAndAPasswordThatWasMeant() {
+    void requiresUniqueUserNameAndConfirmedPassword() {
         assertThat(user("bob", "x", "x")).isEmpty();
-        assertThat(user("", "x", "x")).contains(Wrong.NAME);
-        assertThat(user("a:b", "x", "x")).contains(Wrong.NAME);
-        assertThat(user("a/b", "x", "x")).contains(Wrong.NAME);
-        assertThat(user("ann", "x", "x")).contains(Wrong.TAKEN);
-        assertThat(user("bob", "", "")).contains(Wrong.PASSWORD);
-        assertThat(user("bob", "x", "y")).contains(Wrong.DIFFERENT);
+        assertThat(user("", "x", "x")).contains(Violation.NAME);
+        assertThat(user("a:b", "x", "x")).contains(Violation.NAME);
+        assertThat(user("a/b", "x", "x")).contains(Violation.NAME);
+        assertThat(user("ann", "x", "x")).contains(Violation.TAKEN);
+        assertThat(user("bob", "", "")).contains(Violation.PASSWORD);
+        assertThat(user("bob", "x", "y")).contains(Violation.DIFFERENT);
     }
 
     @Test
-    void aRoleIsForKeysThatThereCanBe() {
+    void validatesRoleNameAndKeyRange() {
         assertThat(role("r", new Keys.Prefix(Bytes.of("")))).isEmpty();
-        assertThat(role("a", new Keys.Prefix(Bytes.of("")))).contains(Wrong.TAKEN);
-        assertThat(role("r", new Keys.Key(Bytes.of("")))).contains(Wrong.KEYS);
+        assertThat(role("a", new Keys.Prefix(Bytes.of("")))).contains(Violation.TAKEN);
+        assertThat(role("r", new Keys.Key(Bytes.of("")))).contains(Violation.KEYS);
         assertThat(role("r", new Keys.Range(Bytes.of(""), Bytes.of("")))).isEmpty();
         assertThat(role("r", new Keys.Range(Bytes.of("a"), Bytes.of("b")))).isEmpty();
-        assertThat(role("r", new Keys.Range(Bytes.of("b"), Bytes.of("b")))).contains(Wrong.ORDER);
+        assertThat(role("r", new Keys.Range(Bytes.of("b"), Bytes.of("b")))).contains(Violation.ORDER);
         // Keys are ordered by their UTF-8 bytes, which differs from Java's string order.
         assertThat(role("r", new Keys.Range(Bytes.of("\uFFFD"), Bytes.of("\uD83D\uDE00"))))
                 .isEmpty();
     }
 
     @Test
-    void rolesAreChangedWhereTheyDiffer() {
-        AccountSelection chosen =
+    void grantsAndRevokesOnlyChangedRoles() {
+        AccountSelection selected =
                 new AccountSelection(Optional.of(NOW), Optional.empty(), false, Optional.of(ANN), Optional.empty());
-        assertThat(form("", "", "", APP.keys()).changes(Action.SET_ROLES, chosen))
+        assertThat(form("", "", "", APP.keys()).changes(Action.SET_ROLES, selected))
                 .containsExactly(new AccountChange.RevokeRole("ann", "a"), new AccountChange.GrantRole("ann", "c"));
     }
 
     @Test
-    void whatAuthenticationNeedsIsMadeWhereItIsMissing() {
+    void enablingAuthCreatesMissingRootUserAndRole() {
         Credentials root = new Credentials("root", "x");
         assertThat(AccountForm.enabling(NOW, "x"))
                 .containsExactly(
@@ -88,9 +88,9 @@ class AccountFormTest {
     }
 
     @Test
-    void noTextShowsThePassword() {
+    void toStringOmitsPassword() {
         AccountForm form = form("bob", "s3cret", "s3cret", APP.keys());
-        AccountSelection nothing = AccountSelection.nothing(Optional.empty());
+        AccountSelection nothing = AccountSelection.initial(Optional.empty());
         assertThat(form + " " + form.changes(Action.ADD_USER, nothing)).doesNotContain("s3cret");
     }
 }

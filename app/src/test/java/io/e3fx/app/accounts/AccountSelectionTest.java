@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.accounts.AccountSelection.Action;
 import io.e3fx.app.accounts.AccountSelection.Line;
-import io.e3fx.app.accounts.AccountSelection.Obstacle;
+import io.e3fx.app.accounts.AccountSelection.DisabledReason;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.Accounts.Scope;
 import io.e3fx.launcher.client.Role;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class AccountSelectionTest {
 
-    private static AccountSelection chosen(boolean isOn, Scope scope, String user, String role) {
+    private static AccountSelection selection(boolean isOn, Scope scope, String user, String role) {
         return new AccountSelection(
                 Optional.of(new Accounts(isOn, scope, List.of(), List.of())),
                 Optional.of("ann"),
@@ -26,30 +26,30 @@ class AccountSelectionTest {
     }
 
     @Test
-    void whoHasNotTheRoleRootMayOnlySignInAsSomebodyElse() {
-        AccountSelection now = chosen(true, Scope.OWN, "bob", "editors");
+    void nonRootUserCanOnlySignIn() {
+        AccountSelection now = selection(true, Scope.OWN, "bob", "editors");
         assertThat(Stream.of(Action.values())
-                        .filter(action -> now.obstacle(action).isEmpty()))
+                        .filter(action -> now.disabledReason(action).isEmpty()))
                 .containsExactly(Action.SIGN_IN);
-        assertThat(now.obstacle(Action.ADD_USER)).contains(Obstacle.NOT_ROOT);
+        assertThat(now.disabledReason(Action.ADD_USER)).contains(DisabledReason.NOT_ROOT);
     }
 
     @Test
-    void nobodyLocksEverybodyOut() {
-        AccountSelection root = chosen(true, Scope.ALL, "root", "root");
-        assertThat(root.obstacle(Action.REMOVE_USER)).contains(Obstacle.ROOT_USER);
-        assertThat(root.obstacle(Action.SET_PASSWORD)).isEmpty();
-        assertThat(root.obstacle(Action.REMOVE_ROLE)).contains(Obstacle.ROOT_ROLE);
-        assertThat(chosen(true, Scope.ALL, "ann", "editors").obstacle(Action.SET_ROLES))
-                .contains(Obstacle.ONESELF);
-        assertThat(chosen(false, Scope.ALL, "root", "editors").obstacle(Action.REMOVE_USER))
+    void preventsLockout() {
+        AccountSelection root = selection(true, Scope.ALL, "root", "root");
+        assertThat(root.disabledReason(Action.REMOVE_USER)).contains(DisabledReason.ROOT_USER);
+        assertThat(root.disabledReason(Action.SET_PASSWORD)).isEmpty();
+        assertThat(root.disabledReason(Action.REMOVE_ROLE)).contains(DisabledReason.ROOT_ROLE);
+        assertThat(selection(true, Scope.ALL, "ann", "editors").disabledReason(Action.SET_ROLES))
+                .contains(DisabledReason.ONESELF);
+        assertThat(selection(false, Scope.ALL, "root", "editors").disabledReason(Action.REMOVE_USER))
                 .isEmpty();
     }
 
     @Test
-    void whatIsTakenBackMustHaveBeenGiven() {
-        AccountSelection now = chosen(true, Scope.ALL, "bob", "editors");
-        assertThat(now.obstacle(Action.ALLOW)).isEmpty();
-        assertThat(now.obstacle(Action.FORBID)).contains(Obstacle.NOTHING_CHOSEN);
+    void revokeRequiresSelectedPermission() {
+        AccountSelection now = selection(true, Scope.ALL, "bob", "editors");
+        assertThat(now.disabledReason(Action.ALLOW)).isEmpty();
+        assertThat(now.disabledReason(Action.FORBID)).contains(DisabledReason.NOTHING_CHOSEN);
     }
 }

@@ -7,7 +7,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeAccounts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.client.AccountChange;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Credentials;
@@ -34,7 +34,7 @@ class AccountsViewTest {
     private final VirtualScheduler clock = new VirtualScheduler();
 
     private final FakeAccounts cluster = new FakeAccounts();
-    private final List<Action> asked = new ArrayList<>();
+    private final List<Action> requested = new ArrayList<>();
     private AccountsViewModel model;
     private AccountsView view;
 
@@ -45,7 +45,7 @@ class AccountsViewTest {
                 new AccountChange.AddUser(new Credentials("bob", "x")),
                 new AccountChange.AddRole("root"),
                 new AccountChange.AddRole("editors"),
-                new AccountChange.Allow(
+                new AccountChange.GrantPermission(
                         "editors", new Permission(new Keys.Prefix(Bytes.of("/app/")), Access.READ_WRITE)),
                 new AccountChange.GrantRole("root", "root"),
                 new AccountChange.GrantRole("bob", "editors"),
@@ -56,7 +56,7 @@ class AccountsViewTest {
         // Delayed polls wait on a separate thread.
         model = new AccountsViewModel(
                 cluster.accounts("root"), new Background(clock.executor("test"), FxExtension.mailbox(clock)));
-        view = new AccountsView(model, texts, new ProblemTexts(texts::get), asked::add);
+        view = new AccountsView(model, texts, new FailureMessages(texts::get), requested::add);
         stage.setScene(new Scene(view, 1100, 600));
         stage.show();
     }
@@ -67,7 +67,7 @@ class AccountsViewTest {
     }
 
     @Test
-    void theRootRoleHasFullAccessAndAUserHasThePermissionsOfItsRoles(FxRobot robot) throws Exception {
+    void showsEffectivePermissionsAndFullAccessForRoot(FxRobot robot) throws Exception {
         expect(robot, "#accounts-roles", "Full access");
         expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
@@ -76,20 +76,20 @@ class AccountsViewTest {
     }
 
     @Test
-    void eachUserHasItsRolesAndEachRoleWhatItAllows(FxRobot robot) throws Exception {
+    void listsUserRolesAndRolePermissions(FxRobot robot) throws Exception {
         expect(robot, "#accounts-users", "bob");
         assertThat(robot.lookup("#accounts-roles").queryTableView().getItems()).hasSize(2);
         assertThat(robot.lookup("/app/*").tryQuery()).isPresent();
         robot.clickOn("bob").clickOn("#accounts-SET_ROLES");
-        assertThat(asked).containsExactly(Action.SET_ROLES);
+        assertThat(requested).containsExactly(Action.SET_ROLES);
     }
 
     @Test
-    void whatCanNotBeDoneIsNotOfferedAndTheReasonSaid(FxRobot robot) throws Exception {
+    void disablesUnavailableActionsAndExplainsWhy(FxRobot robot) throws Exception {
         expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         assertThat(robot.lookup("#accounts-remark").queryLabeled().isVisible()).isFalse();
-        robot.interact(() -> model.choose(model.chosenProperty()
+        robot.interact(() -> model.select(model.selectionProperty()
                 .get()
                 .accounts()
                 .orElseThrow()
@@ -104,7 +104,7 @@ class AccountsViewTest {
     }
 
     @Test
-    void whatIsChangedIsShownAndTheChoiceStays(FxRobot robot) throws Exception {
+    void showsChangesAndKeepsSelection(FxRobot robot) throws Exception {
         expect(robot, "#accounts-users", "bob");
         robot.clickOn("bob");
         List<Optional<?>> ends = new ArrayList<>();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.SharedMembers;
 import io.e3fx.app.SharedMembers.Kind;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Session;
@@ -23,7 +23,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Keys;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
 import java.nio.file.Path;
@@ -48,12 +48,12 @@ class ClusterAccountsIT {
     private static final Permission READING = new Permission(new Keys.Key(Bytes.of("/one")), Permission.Access.READ);
 
     /** Creates a user who may write below one directory and read one key. */
-    private static final List<AccountChange> MADE = List.of(
+    private static final List<AccountChange> SETUP = List.of(
             new AccountChange.AddUser(ROOT),
             new AccountChange.AddRole("editors"),
-            new AccountChange.Allow("editors", new Permission(WRITING.keys(), Permission.Access.READ)),
-            new AccountChange.Allow("editors", WRITING),
-            new AccountChange.Allow("editors", READING),
+            new AccountChange.GrantPermission("editors", new Permission(WRITING.keys(), Permission.Access.READ)),
+            new AccountChange.GrantPermission("editors", WRITING),
+            new AccountChange.GrantPermission("editors", READING),
             new AccountChange.AddUser(new Credentials("ann", "the first s3cret")),
             new AccountChange.SetPassword(ANN),
             new AccountChange.GrantRole("ann", "editors"),
@@ -76,7 +76,7 @@ class ClusterAccountsIT {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         sessions.forEach(Session::close);
     }
 
@@ -90,11 +90,11 @@ class ClusterAccountsIT {
         return accounts;
     }
 
-    private ClusterAccess access(ApiVersion api) {
-        return ClusterAccess.of(endpoints).with(api);
+    private ConnectionSettings access(ApiVersion api) {
+        return ConnectionSettings.of(endpoints).with(api);
     }
 
-    private ClusterAccounts accounts(ClusterAccess access) {
+    private ClusterAccounts accounts(ConnectionSettings access) {
         Session session = new Session(access, _ -> {}, _ -> {}, sent::add);
         sessions.add(session);
         return session.accounts().orElseThrow();
@@ -104,10 +104,10 @@ class ClusterAccountsIT {
     @CsvSource({"OURS,V2", "OURS,V3", "ETCD,V2", "ETCD,V3"})
     void rolesDetermineWhichAccountsAUserSees(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts nobody = start(kind, api);
-        assertThat(nobody.read().isOn()).isFalse();
-        nobody.apply(MADE);
+        assertThat(nobody.read().isEnabled()).isFalse();
+        nobody.apply(SETUP);
         assertThatThrownBy(() -> nobody.apply(List.of(new AccountChange.AddUser(ANN))))
-                .isInstanceOf(RefusedException.class);
+                .isInstanceOf(RejectedException.class);
         Accounts made = nobody.read();
         assertThat(made.user("ann")).contains(new User("ann", List.of("editors")));
         assertThat(made.role("editors")).contains(new Role("editors", List.of(WRITING, READING)));
@@ -116,23 +116,23 @@ class ClusterAccountsIT {
         assertThat(nobody.read().scope()).isEqualTo(Scope.NONE);
         ClusterAccounts root = accounts(access(api).as(ROOT, made));
         Accounts on = root.read();
-        assertThat(on.isOn()).isTrue();
+        assertThat(on.isEnabled()).isTrue();
         assertThat(on.scope()).isEqualTo(Scope.ALL);
         assertThat(on.user("root")).contains(new User("root", List.of("root")));
 
-        ClusterAccess hers = access(api).as(ANN, on);
+        ConnectionSettings hers = access(api).as(ANN, on);
         assertThat(hers.start()).isEqualTo(api == ApiVersion.V2 ? Key.of("/app") : Key.ROOT);
         Accounts own = accounts(hers).read();
-        assertThat(own.isOn()).isTrue();
+        assertThat(own.isEnabled()).isTrue();
         assertThat(own.scope()).isEqualTo(api == ApiVersion.V2 ? Scope.NONE : Scope.OWN);
         assertThat(own.role("editors")).isEqualTo(api == ApiVersion.V2 ? Optional.empty() : made.role("editors"));
 
         root.apply(List.of(
-                new AccountChange.Forbid("editors", READING),
+                new AccountChange.RevokePermission("editors", READING),
                 new AccountChange.RevokeRole("ann", "editors"),
                 new AccountChange.Disable()));
         Accounts off = nobody.read();
-        assertThat(off.isOn()).isFalse();
+        assertThat(off.isEnabled()).isFalse();
         assertThat(off.user("ann")).contains(new User("ann", List.of()));
         assertThat(off.role("editors")).contains(new Role("editors", List.of(WRITING)));
         nobody.apply(List.of(new AccountChange.RemoveUser("ann"), new AccountChange.RemoveRole("editors")));
@@ -152,12 +152,12 @@ class ClusterAccountsIT {
                 new Permission(new Keys.Key(Bytes.parse("\"\\xff\"")), Permission.Access.READ_WRITE));
         List<AccountChange> changes = new ArrayList<>();
         changes.add(new AccountChange.AddRole("r"));
-        permissions.forEach(permission -> changes.add(new AccountChange.Allow("r", permission)));
+        permissions.forEach(permission -> changes.add(new AccountChange.GrantPermission("r", permission)));
         accounts.apply(changes);
         assertThat(accounts.read().role("r").orElseThrow().permissions())
                 .containsExactlyInAnyOrderElementsOf(permissions);
         accounts.apply(permissions.stream()
-                .<AccountChange>map(one -> new AccountChange.Forbid("r", one))
+                .<AccountChange>map(one -> new AccountChange.RevokePermission("r", one))
                 .toList());
         assertThat(accounts.read().role("r")).contains(new Role("r", List.of()));
     }
@@ -177,8 +177,8 @@ class ClusterAccountsIT {
         ClusterAccounts accounts = start(kind, api);
         accounts.apply(List.of(
                 new AccountChange.AddRole("editors"),
-                new AccountChange.Allow("editors", READING),
-                new AccountChange.Allow("editors", WRITING)));
+                new AccountChange.GrantPermission("editors", READING),
+                new AccountChange.GrantPermission("editors", WRITING)));
         List<LoggedRequest> changes =
                 sent.stream().filter(one -> !one.request().isRead()).toList();
         Optional<Role> made = accounts.read().role("editors");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.awkward.FlatKeys.Entry;
 import io.e3fx.app.session.AddressMap;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.EtcdException;
@@ -47,7 +47,7 @@ final class Cell implements AutoCloseable {
     record Expected(Map<String, Entry> keys, Set<Long> leases, Set<String> overwritten) {}
 
     private final TestKit kit = new TestKit();
-    private final AtomicReference<ClusterView> view = new AtomicReference<>(ClusterView.NOTHING);
+    private final AtomicReference<ObservedCluster> view = new AtomicReference<>(ObservedCluster.NOTHING);
     private final List<SentRequest> maintenance = new CopyOnWriteArrayList<>();
     private final Fixture fixture;
     private final Optional<V3Store> twinAtStart;
@@ -58,8 +58,8 @@ final class Cell implements AutoCloseable {
         this.folder = folder;
         fixture = kind.start(kit);
         twinAtStart = twinStore();
-        ClusterAccess access =
-                new ClusterAccess(fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
+        ConnectionSettings access =
+                new ConnectionSettings(fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
         session = new Session(access.with(ApiVersion.V3).in(kit.environment()), _ -> {}, view::set, _ -> {});
         // No row uses the metrics that a session prefetches, and rendering them for every cell is slow.
         cluster()
@@ -87,7 +87,7 @@ final class Cell implements AutoCloseable {
         return session;
     }
 
-    ClusterView view() {
+    ObservedCluster view() {
         return view.get();
     }
 

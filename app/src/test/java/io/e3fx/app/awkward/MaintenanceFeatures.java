@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.ClusterMaintenance;
 import io.e3fx.app.session.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.MaintenanceMembers;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
@@ -28,7 +28,7 @@ final class MaintenanceFeatures {
 
     private static final ClusterMaintenance.Monitor UNWATCHED = new ClusterMaintenance.Monitor() {
         @Override
-        public boolean isEnded() {
+        public boolean isCancelled() {
             return false;
         }
 
@@ -111,7 +111,7 @@ final class MaintenanceFeatures {
         for (TestMember next : cluster.members()) {
             boolean isCandidate = usable.contains(next) && !cluster.leader().equals(Optional.of(next));
             check(isCandidate, () -> {
-                MemberView member = cell.view().members().stream()
+                ObservedMember member = cell.view().members().stream()
                         .filter(each -> each.name().equals(next.name()))
                         .findFirst()
                         .orElseThrow();
@@ -130,8 +130,8 @@ final class MaintenanceFeatures {
     void disarmAlarm() {
         raiseAlarm();
         check(!usable.isEmpty(), () -> {
-            ClusterMaintenance.Overview overview = maintenance.look(cell.view());
-            if (overview.isRefused()) {
+            ClusterMaintenance.Overview overview = maintenance.readOverview(cell.view());
+            if (overview.isRejected()) {
                 throw new ReportedFailure(overview);
             }
             assertThat(overview.alarms()).hasSize(1);

@@ -7,7 +7,7 @@ import io.e3fx.app.awkward.FlatKeys.Entry;
 import io.e3fx.app.exchange.ExportViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.health.CompareDriver;
+import io.e3fx.app.health.MemberComparisonDriver;
 import io.e3fx.app.search.SearchDriver;
 import io.e3fx.app.session.Deletion;
 import io.e3fx.app.session.PastKeys;
@@ -207,10 +207,10 @@ final class ReadFeatures {
     }
 
     private static void compareMembers(Cell cell, String name, Entry committed) {
-        var columns = CompareDriver.compare(
+        var columns = MemberComparisonDriver.compare(
                 cell.session().memberReads().orElseThrow(), cell.view(), cell.single(name), cell.clock());
         assertThat(columns)
-                .extracting(CompareDriver.Column::member)
+                .extracting(MemberComparisonDriver.Column::member)
                 .containsExactlyInAnyOrderElementsOf(cell.cluster().members().stream()
                         .filter(member ->
                                 member.isRunning() && cell.fixture().endpoints().contains(member.endpoint()))

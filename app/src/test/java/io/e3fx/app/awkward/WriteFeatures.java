@@ -63,7 +63,7 @@ final class WriteFeatures {
     private static final OperationLimits LIMITS = OperationLimits.defaults();
 
     /** The virtual time after which the user cancels a task that is waiting for the cluster. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration CANCEL_AFTER = Duration.ofSeconds(1);
 
     private final Cell cell;
     private final JournaledKeys keys;
@@ -211,8 +211,8 @@ final class WriteFeatures {
     private Step applyAll(Differences preview, Function<Plan.Unreadable, List<KeyRange>> side) {
 
         assertNamesUnreadable(side.apply(preview.plan().unreadable()));
-        Plan plan = preview.taking(preview.list().stream()
-                .filter(row -> row.kind().isPossible())
+        Plan plan = preview.runFor(preview.list().stream()
+                .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .collect(Collectors.toSet()));
         return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
@@ -294,9 +294,9 @@ final class WriteFeatures {
 
     private Step task(KeyTally confirmed, Function<KeyAccess, Job> work) {
         return () -> {
-            KeyAccess together = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "task"));
+            KeyAccess together = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "task"));
             TaskReport report = run(monitor ->
-                    work.apply(together.persistent(monitor::isCancelled)).run(monitor));
+                    work.apply(together.withRetries(monitor::isCancelled)).run(monitor));
             assertThat(report.applied())
                     .as("the result matches the confirmation")
                     .isEqualTo(confirmed);
@@ -304,7 +304,7 @@ final class WriteFeatures {
     }
 
     private TaskReport run(Job job) {
-        Instant deadline = cell.clock().instant().plus(PATIENCE);
+        Instant deadline = cell.clock().instant().plus(CANCEL_AFTER);
         TaskReport report = job.run(new Job.Monitor() {
             @Override
             public boolean isCancelled() {

@@ -8,7 +8,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.terminal.RequestText.Program;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.launcher.client.ApiVersion;
@@ -51,7 +51,7 @@ class ChangesViewTest implements ChangesView.Actions {
         Texts texts = Texts.load();
         view = new ChangesView(
                 model,
-                new ChangeTexts(texts, new ProblemTexts(texts::get)),
+                new ChangeTexts(texts, new FailureMessages(texts::get)),
                 this,
                 new ComparisonView(background, texts));
         stage.setScene(new Scene(view, 900, 300));
@@ -80,7 +80,7 @@ class ChangesViewTest implements ChangesView.Actions {
     }
 
     @Override
-    public void take(long number, Direction direction) {
+    public void undoOrRedo(long number, Direction direction) {
         String key = model.journalProperty()
                 .get()
                 .entry(number)
@@ -91,7 +91,7 @@ class ChangesViewTest implements ChangesView.Actions {
     }
 
     @Override
-    public void takeNext(Direction direction) {}
+    public void undoOrRedoNext(Direction direction) {}
 
     @Override
     public void open(Key path) {}

@@ -6,7 +6,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -32,7 +32,7 @@ class TasksViewTest {
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        view = new TasksView(model, new ChangeTexts(texts, new ProblemTexts(texts::get)));
+        view = new TasksView(model, new ChangeTexts(texts, new FailureMessages(texts::get)));
         stage.setScene(new Scene(view, 900, 300));
         stage.show();
     }
@@ -43,13 +43,13 @@ class TasksViewTest {
     }
 
     @Test
-    void theNewestTaskIsChosenUnlessAPersonHasChosenAnother(FxRobot robot) {
+    void selectsNewestTaskUnlessUserSelectedAnother(FxRobot robot) {
         begin(robot, "/a");
         begin(robot, "/b");
-        assertThat(chosen(robot)).isEqualTo("/b");
+        assertThat(selected(robot)).isEqualTo("/b");
         robot.interact(() -> list(robot).getSelectionModel().select(1));
         begin(robot, "/c");
-        assertThat(chosen(robot)).isEqualTo("/a");
+        assertThat(selected(robot)).isEqualTo("/a");
     }
 
     private void begin(FxRobot robot, String subject) {
@@ -60,7 +60,7 @@ class TasksViewTest {
         });
     }
 
-    private static String chosen(FxRobot robot) {
+    private static String selected(FxRobot robot) {
         return list(robot).getSelectionModel().getSelectedItem().label().subject();
     }
 

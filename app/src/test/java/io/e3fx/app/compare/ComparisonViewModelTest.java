@@ -3,7 +3,7 @@ package io.e3fx.app.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.compare.ComparisonViewModel.State;
-import io.e3fx.app.compare.MergeText.Answer;
+import io.e3fx.app.compare.MergeText.Resolution;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.launcher.client.Scheduler;
@@ -18,7 +18,7 @@ class ComparisonViewModelTest {
     private final Background now = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
 
     @Test
-    void onlyTheLastQuestionIsAnswered() {
+    void publishesOnlyLatestRequest() {
         ComparisonViewModel model = new ComparisonViewModel(later);
         model.compare("a", "b");
         model.compare("a", "c");
@@ -29,7 +29,7 @@ class ComparisonViewModelTest {
     }
 
     @Test
-    void theSameQuestionIsNotAskedTwice() {
+    void skipsDuplicateRequest() {
         ComparisonViewModel model = new ComparisonViewModel(later);
         model.compare("a", "b");
         model.compare("a", "b");
@@ -37,31 +37,31 @@ class ComparisonViewModelTest {
     }
 
     @Test
-    void aMergeGoesOnToTheNextOpenConflictAndIsSettledAfterTheLast() {
+    void mergeAdvancesThroughConflictsUntilResolved() {
         MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m1\nb\nm2\n", "t1\nb\nt2\n", now);
         merge.go(1);
         assertThat(ready(merge).current()).isEqualTo(1);
-        merge.choose(Answer.MINE);
+        merge.choose(Resolution.MINE);
         assertThat(ready(merge).current()).isZero();
-        assertThat(ready(merge).isSettled()).isFalse();
-        merge.choose(Answer.THEIRS);
-        assertThat(ready(merge).isSettled()).isTrue();
+        assertThat(ready(merge).isResolved()).isFalse();
+        merge.choose(Resolution.THEIRS);
+        assertThat(ready(merge).isResolved()).isTrue();
         assertThat(ready(merge).text().text()).isEqualTo("t1\nb\nm2\n");
         merge.go(-1);
         assertThat(ready(merge).current()).isEqualTo(1);
     }
 
     @Test
-    void aMergeWithoutConflictsIsSettledAtOnceAndCanBeTypedInto() {
+    void mergeWithoutConflictsIsResolvedAndEditable() {
         MergeViewModel merge = new MergeViewModel("1\nb\n2\n", "m\nb\n2\n", "1\nb\nt\n", now);
-        assertThat(ready(merge).isSettled()).isTrue();
-        merge.choose(Answer.MINE);
+        assertThat(ready(merge).isResolved()).isTrue();
+        merge.choose(Resolution.MINE);
         merge.type("typed");
         assertThat(ready(merge).text().text()).isEqualTo("typed");
     }
 
     @Test
-    void aMergeThatIsGivenUpIsNotShownLater() {
+    void cancelledMergePublishesNoResult() {
         MergeViewModel merge = new MergeViewModel("a", "b", "c", later);
         merge.close();
         work.removeFirst().run();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class DifferenceTest {
 
     @Test
-    void aDifferenceShowsTheChangeWithItsSurroundings() {
+    void showsChangeWithContext() {
         Difference difference = Difference.between("1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nX\n6\n7\n8\n9");
         assertThat(difference.rows().stream().map(DifferenceTest::shown))
                 .isEqualTo(List.of(
@@ -23,7 +23,7 @@ class DifferenceTest {
     }
 
     @Test
-    void twoValuesWithoutALineBreakAtTheEndAreAlikeInThat() {
+    void ignoresFinalNewlineMissingOnBothSides() {
         assertThat(Difference.between("EUR", "CHF").rows().stream().map(DifferenceTest::shown))
                 .isEqualTo(List.of("- 1 _ EUR", "+ _ 1 CHF"));
         assertThat(Difference.between("a", "a\nb").rows().stream().map(DifferenceTest::shown))
@@ -33,35 +33,35 @@ class DifferenceTest {
     }
 
     @Test
-    void longUnchangedStretchesAreLeftOut() {
+    void omitsLongUnchangedRanges() {
         String many = "same\n".repeat(50);
         Difference difference = Difference.between("a\n" + many + "b\n", "A\n" + many + "B\n");
         assertThat(difference.rows()).contains(new Difference.Row.Gap(44)).hasSize(4 + 6 + 1);
     }
 
     @Test
-    void changedWordsAreMarked() {
+    void marksChangedWords() {
         assertThat(Marks.between("\"port\": 5432,", "\"port\": 5433,"))
                 .isEqualTo(new Marks(List.of(new Span(8, 12)), List.of(new Span(8, 12))));
         assertThat(Marks.between("a b", "a new b")).isEqualTo(new Marks(List.of(), List.of(new Span(1, 5))));
     }
 
     @Test
-    void linesThatHaveLittleInCommonAreNotMarked() {
+    void doesNotMarkWordsOfDissimilarLines() {
         assertThat(Marks.between("one line", "quite another thing")).isEqualTo(new Marks(List.of(), List.of()));
         String longer = "word ".repeat(1_000);
         assertThat(Marks.between(longer, longer + "x")).isEqualTo(new Marks(List.of(), List.of()));
     }
 
     @Test
-    void eachChangeBeginsOnce() {
+    void listsStartOfEachChangeOnce() {
         String many = "same\n".repeat(50);
         Difference difference = Difference.between("a\n" + many + "b\n", "A\nB\n" + many + "B");
         assertThat(difference.changes()).isEqualTo(List.of(0, 10));
     }
 
     @Test
-    void changesFarApartInALongValueAreFoundByTheLinesBetween() {
+    void findsDistantChangesInLongValue() {
         StringBuilder before = new StringBuilder();
         for (int line = 0; line < 50_000; line++) {
             before.append("line ").append(line % 2 == 0 ? line : 1).append('\n');
@@ -77,7 +77,7 @@ class DifferenceTest {
     }
 
     @Test
-    void whatMakesOneValueTheOtherDoesSoHoweverItIsFound() {
+    void applyingHunksReproducesNewValue() {
         Random random = new Random(11);
         for (int round = 0; round < 3; round++) {
             List<String> before = lines(random, 3_000);
@@ -107,7 +107,7 @@ class DifferenceTest {
     }
 
     @Test
-    void soManyRowsAreShownAndTheOthersCounted() {
+    void truncatesRowsAndCountsRemainder() {
         Difference difference = Difference.between("", "1\n2\n3\n");
         assertThat(difference.first(3)).isEqualTo(difference);
         assertThat(difference.first(2).rows().stream().map(DifferenceTest::shown))
@@ -129,7 +129,7 @@ class DifferenceTest {
                         + line.text();
             case Difference.Row.Rest rest -> "rest " + rest.lineCount();
             case Difference.Row.Gap gap -> "gap " + gap.lineCount();
-            case Difference.Row.NoEnd noEnd -> (noEnd.sign() == Difference.Sign.ADDED ? "+" : "-") + "no end";
+            case Difference.Row.NoNewline noEnd -> (noEnd.sign() == Difference.Sign.ADDED ? "+" : "-") + "no end";
         };
     }
 }

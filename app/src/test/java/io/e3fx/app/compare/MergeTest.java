@@ -13,21 +13,21 @@ class MergeTest {
     private static final String BASE = "a\nb\nc\nd\ne\n";
 
     @Test
-    void changesOfDifferentLinesAreBothTaken() {
+    void mergesChangesToDifferentLines() {
         Merge merge = Merge.of(BASE, "A\nb\nc\nd\ne\n", "a\nb\nc\nd\nE\nf\n");
         assertThat(merge.conflicts()).isEmpty();
         assertThat(merge.result(List.of())).isEqualTo("A\nb\nc\nd\nE\nf\n");
     }
 
     @Test
-    void theSameChangeIsTakenOnce() {
+    void appliesIdenticalChangeOnce() {
         Merge merge = Merge.of(BASE, "a\nb\nX\nd\ne\n", "a\nb\nX\nd\ne\n");
         assertThat(merge.conflicts()).isEmpty();
         assertThat(merge.result(List.of())).isEqualTo("a\nb\nX\nd\ne\n");
     }
 
     @Test
-    void differentChangesOfALineAreAConflict() {
+    void differentChangesToSameLineConflict() {
         Merge merge = Merge.of(BASE, "a\nb\nmine\nd\ne\n", "a\nb\ntheirs\nd\ne\nf\n");
         assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("c\n", "mine\n", "theirs\n")));
         assertThat(merge.result(Choice.MINE)).isEqualTo("a\nb\nmine\nd\ne\nf\n");
@@ -36,26 +36,26 @@ class MergeTest {
     }
 
     @Test
-    void aRemovalAgainstAChangeIsAConflict() {
+    void removalConflictsWithChange() {
         Merge merge = Merge.of(BASE, "a\nd\ne\n", "a\nb\nC\nd\ne\n");
         assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("b\nc\n", "", "b\nC\n")));
     }
 
     @Test
-    void linesAddedAtTheSamePlaceAreAConflict() {
+    void insertionsAtSamePositionConflict() {
         Merge merge = Merge.of("", "mine", "theirs");
         assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("", "mine", "theirs")));
         assertThat(merge.result(Choice.BOTH)).isEqualTo("mine\ntheirs");
     }
 
     @Test
-    void eachConflictIsChosenByItself() {
+    void resolvesEachConflictIndependently() {
         Merge merge = Merge.of(BASE, "1\nb\nc\nd\n2\n", "3\nb\nc\nd\n4\n");
         assertThat(merge.result(List.of(Choice.MINE, Choice.THEIRS))).isEqualTo("1\nb\nc\nd\n4\n");
     }
 
     @Test
-    void oneSideThatChangedNothingGivesTheOther() {
+    void returnsChangedSideIfOtherIsUnchanged() {
         Random random = new Random(7);
         for (int round = 0; round < 300; round++) {
             String base = lines(random);
@@ -67,7 +67,7 @@ class MergeTest {
     }
 
     @Test
-    void choosingOneSideEverywhereLosesNoLineOfIt() {
+    void choosingOneSideKeepsAllItsLines() {
         Random random = new Random(8);
         for (int round = 0; round < 300; round++) {
             String base = lines(random);
@@ -82,7 +82,7 @@ class MergeTest {
     }
 
     @Test
-    void hugeValuesAreComparedInTime() {
+    void comparesHugeValuesWithinTimeLimit() {
         StringBuilder one = new StringBuilder();
         StringBuilder two = new StringBuilder();
         for (int line = 0; line < 60_000; line++) {

@@ -6,8 +6,8 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.CheckStep;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshPrompt;
@@ -51,7 +51,7 @@ class ConnectDialogTest {
     private final TestKit kit = new TestKit();
 
     private final ExecutorService executor = kit.clock().executor("test");
-    private final List<ClusterAccess> opened = new ArrayList<>();
+    private final List<ConnectionSettings> opened = new ArrayList<>();
     private final List<Connection> saved = new ArrayList<>();
     private ConnectDialog dialog;
     private SshPrompt.Handler prompts;
@@ -68,10 +68,10 @@ class ConnectDialogTest {
                 kit.environment(),
                 new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
                 texts,
-                new ProblemTexts(texts::get),
+                new FailureMessages(texts::get),
                 new ConnectDialog.Actions() {
                     @Override
-                    public void open(ClusterAccess access, Connection connection) {
+                    public void open(ConnectionSettings access, Connection connection) {
                         opened.add(access);
                     }
 
@@ -83,12 +83,12 @@ class ConnectDialogTest {
     }
 
     @AfterEach
-    void end(FxRobot robot) {
+    void tearDown(FxRobot robot) {
         robot.interact(() -> List.copyOf(Window.getWindows()).reversed().forEach(Window::hide));
     }
 
     @Test
-    void theStepThatFailsIsNamedInPlace(FxRobot robot) throws Exception {
+    void showsFailedStepInline(FxRobot robot) throws Exception {
         int port = kit.freeEndpoint().port();
         robot.interact(() -> dialog.showAndCheck("127.0.0.1:" + port));
         expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-failed"));
@@ -114,7 +114,7 @@ class ConnectDialogTest {
     }
 
     @Test
-    void aHostKeyIsTrustedByItsButtonAndNotByEnter(FxRobot robot) throws Exception {
+    void trustsHostKeyByButtonButNotByEnter(FxRobot robot) throws Exception {
         String text = """
 The authenticity of host 'bastion (10.0.0.1)' can't be established.
 ED25519 key fingerprint is SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s.
@@ -135,21 +135,21 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void theDialogGrowsWithItsFields(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.show(""));
         robot.clickOn("#connect-more");
-        expect(() -> isWhole(robot, "#connect-mapping") && isWhole(robot, "#dialog-action"));
+        expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));
         robot.clickOn("#connect-more");
-        expect(() -> isWhole(robot, "#dialog-action"));
+        expect(() -> isFullyVisible(robot, "#dialog-action"));
     }
 
     @Test
-    void itIsOpenedWithAllFieldsAndTheFocusInTheNextOne(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showAll("http://127.0.0.1:1"));
-        expect(() -> isWhole(robot, "#connect-mapping") && isWhole(robot, "#dialog-action"));
+    void opensExpandedWithFocusOnFirstEmptyField(FxRobot robot) throws Exception {
+        robot.interact(() -> dialog.showExpanded("http://127.0.0.1:1"));
+        expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));
         assertThat(robot.lookup("#connect-user").query().isFocused()).isTrue();
     }
 
     @Test
-    void tabLeavesTheLinesOfAddresses(FxRobot robot) {
-        robot.interact(() -> dialog.showAll(""));
+    void tabLeavesMappingField(FxRobot robot) {
+        robot.interact(() -> dialog.showExpanded(""));
         TextArea mapping = robot.lookup("#connect-mapping").queryAs(TextArea.class);
         robot.interact(mapping::requestFocus);
         robot.push(KeyCode.TAB);
@@ -158,14 +158,14 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void aWrongAddressIsSaidBesideTheField(FxRobot robot) throws Exception {
+    void showsInvalidAddressErrorInline(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.showAndCheck("ftp://h"));
         expect(() -> robot.lookup("#dialog-problem").query().isVisible());
     }
 
     @Test
-    void aConnectionIsKeptWithAllThatWasTypedOnceItHasAName(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showAll("https://a:2379"));
+    void savesAllFieldsOnceConnectionIsNamed(FxRobot robot) throws Exception {
+        robot.interact(() -> dialog.showExpanded("https://a:2379"));
         robot.interact(() -> robot.lookup("#connection-save").queryButton().fire());
         assertThat(robot.lookup("#dialog-problem").query().isVisible()).isTrue();
         assertThat(saved).isEmpty();
@@ -197,7 +197,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void aKeptConnectionCanBeChosenToBeginWith(FxRobot robot) {
+    void preselectsSavedConnection(FxRobot robot) {
         robot.interact(() -> {
             Connection kept = Connection.of(ConnectForm.of("http://kept:1")).named("kept");
             dialog.offer(List.of(kept), dialog::fill);
@@ -214,7 +214,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void aCheckCanBeGivenUp(FxRobot robot) throws Exception {
+    void cancelsCheck(FxRobot robot) throws Exception {
         TestCluster silent = kit.cluster();
         silent.member("m1").freeze();
         robot.interact(() -> dialog.showAndCheck(silent.url()));
@@ -225,7 +225,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void aClusterThatNeedsAUserCanBeOpenedAllTheSame(FxRobot robot) throws Exception {
+    void canOpenAnywayWhenClusterRequiresUser(FxRobot robot) throws Exception {
         TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         cluster.enableAuth();
         Endpoint endpoint = cluster.endpoints().getFirst();
@@ -238,7 +238,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     /** Whether the node is fully visible within the window. */
-    private static boolean isWhole(FxRobot robot, String query) {
+    private static boolean isFullyVisible(FxRobot robot, String query) {
         Node node = robot.lookup(query).query();
         Bounds bounds = FxExtension.onFx(() -> node.localToScene(node.getLayoutBounds()));
         return node.isVisible()

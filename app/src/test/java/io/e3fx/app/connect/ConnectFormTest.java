@@ -3,7 +3,7 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Endpoint;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class ConnectFormTest {
 
     @Test
-    void anAddressAloneIsEnough() throws Exception {
-        ClusterAccess access = ConnectForm.of("10.0.0.7:2379, https://b:1").access();
+    void requiresOnlyAnAddress() throws Exception {
+        ConnectionSettings access = ConnectForm.of("10.0.0.7:2379, https://b:1").access();
         assertThat(access.endpoints()).isEqualTo(Endpoint.parseList("http://10.0.0.7:2379,https://b:1"));
     }
 
@@ -24,14 +24,14 @@ class ConnectFormTest {
     void addressWithoutSchemeUsesTlsIfTlsIsConfigured() throws Exception {
         ConnectForm.Files tls = new ConnectForm.Files("", "", "", "", TlsFiles.Check.OFF);
 
-        ClusterAccess access = new ConnectForm("a:1,http://b:2", "", "", tls, "", "", Set.of(), '/').access();
+        ConnectionSettings access = new ConnectForm("a:1,http://b:2", "", "", tls, "", "", Set.of(), '/').access();
 
         assertThat(access.addressTexts()).containsExactly("https://a:1", "http://b:2");
     }
 
     @Test
-    void aUserAMappingAndADirectoryToStartAtGoAlong() throws Exception {
-        ClusterAccess access = new ConnectForm(
+    void parsesUserMappingAndStartDirectory() throws Exception {
+        ConnectionSettings access = new ConnectForm(
                         "h:1",
                         " ada ",
                         "s3cret",
@@ -55,8 +55,8 @@ class ConnectFormTest {
     }
 
     @Test
-    void whatSeparatesNamesHoldsForTheStartAndForWhatIsTypedLater() throws Exception {
-        ClusterAccess access = new ConnectForm(
+    void separatorAppliesToStartDirectoryAndLaterPaths() throws Exception {
+        ConnectionSettings access = new ConnectForm(
                         "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':')
                 .access()
                 .with(ApiVersion.V3);
@@ -70,19 +70,19 @@ class ConnectFormTest {
     }
 
     @Test
-    void noTextOfAFormShowsThePassword() {
+    void toStringOmitsPassword() {
         assertThat(new ConnectForm("h:1", "ada", "s3cret", ConnectForm.Files.none(), "", "", Set.of(), '/').toString())
                 .doesNotContain("s3cret");
     }
 
     @Test
-    void eachPartThatIsWrongIsNamed() {
-        wrong(ConnectForm.of(" "), ConnectForm.Field.ADDRESS);
-        wrong(ConnectForm.of("ftp://h"), ConnectForm.Field.ADDRESS);
-        wrong(
+    void identifiesInvalidField() {
+        assertInvalid(ConnectForm.of(" "), ConnectForm.Field.ADDRESS);
+        assertInvalid(ConnectForm.of("ftp://h"), ConnectForm.Field.ADDRESS);
+        assertInvalid(
                 new ConnectForm("h:1", "a:b", "", ConnectForm.Files.none(), "", "", Set.of(), '/'),
                 ConnectForm.Field.USER);
-        wrong(
+        assertInvalid(
                 new ConnectForm(
                         "h:1",
                         "",
@@ -93,7 +93,7 @@ class ConnectFormTest {
                         Set.of(),
                         '/'),
                 ConnectForm.Field.TLS);
-        wrong(
+        assertInvalid(
                 new ConnectForm(
                         "h:1",
                         "",
@@ -104,18 +104,18 @@ class ConnectFormTest {
                         Set.of(),
                         '/'),
                 ConnectForm.Field.TLS);
-        wrong(
+        assertInvalid(
                 new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "a b", "", Set.of(), '/'),
                 ConnectForm.Field.MAPPING);
-        wrong(
+        assertInvalid(
                 new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "ftp://a=b", "", Set.of(), '/'),
                 ConnectForm.Field.MAPPING);
     }
 
-    private static void wrong(ConnectForm form, ConnectForm.Field field) {
+    private static void assertInvalid(ConnectForm form, ConnectForm.Field field) {
         assertThatThrownBy(form::access)
                 .isInstanceOfSatisfying(
-                        ConnectForm.WrongException.class,
+                        ConnectForm.InvalidFieldException.class,
                         e -> assertThat(e.field()).isEqualTo(field));
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.json.JsonObject;
-import io.e3fx.keyspace.formats.UnfitFileException;
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import java.util.Arrays;
@@ -22,26 +22,26 @@ class ConnectionsTest {
     private static final Connection B = connection("b", "http://b:1");
 
     @Test
-    void aConnectionThatWasRenamedStaysAtItsPlace() {
+    void renamedConnectionKeepsItsPosition() {
         Connection renamed = A.named("c");
         assertThat(Connections.with(List.of(A, B), Optional.of("a"), renamed)).containsExactly(renamed, B);
     }
 
     @Test
-    void thereIsOneConnectionOfEachName() {
+    void keepsNamesUnique() {
         Connection other = connection("b", "http://other:1");
         assertThat(Connections.with(List.of(A, B), Optional.of("a"), other)).containsExactly(other);
         assertThat(Connections.with(List.of(A), Optional.empty(), B)).containsExactly(A, B);
     }
 
     @Test
-    void whatIsTakenOverPutsNothingInThePlaceOfAnother() {
+    void importNeverReplacesExistingConnection() {
         Connection other = connection("a", "http://other:1");
         assertThat(Connections.join(List.of(A, B), List.of(B, other))).containsExactly(A, B, other.named("a 2"));
     }
 
     @Test
-    void aFileIsReadAsItWasWritten() throws Exception {
+    void exportFileRoundTrips() throws Exception {
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(A, B)))).containsExactly(A, B);
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of()))).isEmpty();
         List<Connection> unfinished = List.of(connection("no address yet", ""));
@@ -50,7 +50,7 @@ class ConnectionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aFileMayBeSavedOnWindows(String charset) throws Exception {
+    void acceptsByteOrderMarkAndCrlf(String charset) throws Exception {
         String text = """
                 \uFEFF{"connections":[\r
                  {"name":"Main shop","group":"Shop","kind":"production","addresses":"http://127.0.0.1:2379","readOnly":true}\r
@@ -65,7 +65,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void invalidValuesAreRejectedWithTheAllowedOnes() {
+    void rejectsInvalidValuesAndListsAllowedOnes() {
         assertRejected(
                 """
                 {"connections":[{"name":"p","kind":"prod","readOnly":"true","addresses":["http://127.0.0.1:1"]}]}
@@ -82,17 +82,17 @@ class ConnectionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{}", "[]", "{\"connections\":{}}", "{\"connections\":[\"http://a:1\"]}"})
-    void otherJsonIsRejected(String text) {
+    void rejectsUnrelatedJson(String text) {
         assertRejected(text, Fault.NO_CONNECTIONS);
     }
 
     @Test
-    void aSyntaxErrorHasItsLine() {
+    void reportsLineOfSyntaxError() {
         assertRejected("{\"connections\":[\n{},\n]}", Fault.SYNTAX, 3);
     }
 
     @Test
-    void inTheSettingsAnUnknownValueCountsAsTheSafestOne() throws Exception {
+    void unknownValueInSettingsFallsBackToSafest() throws Exception {
         ConnectForm form = ConnectionsJson.connection(
                         JsonObject.parse("{\"kind\":\"prod\",\"readOnly\":\"true\",\"check\":\"no\"}"))
                 .form();
@@ -105,9 +105,9 @@ class ConnectionsTest {
     /** Expects the fault, with details that start with {@code facts}. */
     private static void assertRejected(String text, Fault fault, Object... facts) {
         assertThatThrownBy(() -> ConnectionsJson.parse(text))
-                .isInstanceOfSatisfying(UnfitFileException.class, unfit -> {
-                    assertThat(unfit.fault()).isEqualTo(fault);
-                    assertThat(Arrays.copyOf(unfit.facts(), facts.length)).isEqualTo(facts);
+                .isInstanceOfSatisfying(InvalidFileException.class, invalidFile -> {
+                    assertThat(invalidFile.fault()).isEqualTo(fault);
+                    assertThat(Arrays.copyOf(invalidFile.arguments(), facts.length)).isEqualTo(facts);
                 });
     }
 

@@ -27,7 +27,7 @@ class KeychainPasswordsIT {
 
     @Test
     @Timeout(60)
-    void aPasswordIsThereAgainAfterARestart() throws IOException, InterruptedException {
+    void passwordSurvivesRestart() throws IOException, InterruptedException {
         assumeTrue(Files.exists(KEYCHAIN), "GNOME's keychain is not installed (gnome-keyring)");
         ProcessBuilder session = new ProcessBuilder(
                         "dbus-run-session",
@@ -54,7 +54,7 @@ class KeychainPasswordsIT {
     public static void main(String[] arguments) throws IOException {
         KeychainPasswords keychain = new KeychainPasswords();
         if (arguments.length > 0) {
-            System.exit(keychain.keep(form(PASSWORD)) ? 0 : 1);
+            System.exit(keychain.store(form(PASSWORD)) ? 0 : 1);
         }
         System.out.write(keychain.fill(form("")).password().getBytes(StandardCharsets.UTF_8));
         System.out.flush();

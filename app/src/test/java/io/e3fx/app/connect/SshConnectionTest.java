@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.ConnectionCheck;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.app.terminal.CurlLine;
 import io.e3fx.app.terminal.RequestText;
-import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.launcher.client.http.RawRequest;
 import java.time.InstantSource;
 import java.util.List;
@@ -42,25 +42,25 @@ class SshConnectionTest {
             strings = {"-V", "me@-V", "-l@h", "h -v", "h;x", "$x@h", "`x`", "h\nx", "%d", "h:0", "h:65536", "ssh://h"})
     void optionsAndShellSyntaxAreRejected(String host) {
         assertThat(SshHost.isValid(host)).isFalse();
-        assertThatThrownBy(() -> form(host).access(tunnels)).isInstanceOf(ConnectForm.WrongException.class);
+        assertThatThrownBy(() -> form(host).access(tunnels)).isInstanceOf(ConnectForm.InvalidFieldException.class);
         assertThatThrownBy(() -> ConnectionsJson.parse(ConnectionsJson.render(List.of(Connection.of(form(host))))))
-                .isInstanceOf(UnfitFileException.class);
+                .isInstanceOf(InvalidFileException.class);
     }
 
     @Test
-    void oneAddressBehindDifferentHostsIsDifferentClusters() throws Exception {
-        List<ClusterAccess> all = List.of(
+    void distinguishesSameAddressOnDifferentSshHosts() throws Exception {
+        List<ConnectionSettings> all = List.of(
                 form("").access(tunnels), form("a").access(tunnels), form("b").access(tunnels));
 
-        assertThat(all).extracting(ClusterAccess::identity).doesNotHaveDuplicates();
-        assertThat(all).extracting(ClusterAccess::places).doesNotHaveDuplicates();
-        assertThat(all).extracting(ClusterAccess::title).doesNotHaveDuplicates();
+        assertThat(all).extracting(ConnectionSettings::identity).doesNotHaveDuplicates();
+        assertThat(all).extracting(ConnectionSettings::places).doesNotHaveDuplicates();
+        assertThat(all).extracting(ConnectionSettings::title).doesNotHaveDuplicates();
         assertThat(all.getFirst().places()).containsExactly("http://127.0.0.1:2379");
     }
 
     @Test
     void copiedCommandsSayWhereToRunThem() throws Exception {
-        ClusterAccess access = form("me@bastion").access(tunnels);
+        ConnectionSettings access = form("me@bastion").access(tunnels);
         RequestText text = RequestText.to(access, access.endpoints().getFirst());
         RawRequest request = RawRequest.of("GET", "/v2/keys/a");
 
@@ -75,8 +75,8 @@ class SshConnectionTest {
         Texts texts = Texts.load();
         ConnectionCheck check = new ConnectionCheck(form("bastion").access(tunnels), InstantSource.system(), _ -> {});
 
-        assertThat(new FindingText(texts, new ProblemTexts(texts::get))
-                        .say(check.run().failure().orElseThrow()))
+        assertThat(new FindingText(texts, new FailureMessages(texts::get))
+                        .describe(check.run().failure().orElseThrow()))
                 .contains("bastion", "Install the OpenSSH client");
     }
 

@@ -8,7 +8,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.node.machine.State;
@@ -43,7 +43,7 @@ class DetailsViewTest {
         TtlPane ttl = new TtlPane(
                 new TtlViewModel(keys, background, kit.clock(), () -> {}, (_, change) -> change.run()),
                 texts,
-                new ProblemTexts(texts::get),
+                new FailureMessages(texts::get),
                 kit.clock(),
                 kit.clock());
         DetailsView view =
@@ -61,7 +61,7 @@ class DetailsViewTest {
     void doesNotTruncateLargeRevision(FxRobot robot) {
         restoreAtRevision(9_876_543_209L);
         keys.put("/k", "v");
-        robot.interact(() -> model.choose(Optional.of(Key.of("/k"))));
+        robot.interact(() -> model.select(Optional.of(Key.of("/k"))));
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
         assertThat(revision.getText()).isEqualTo(Texts.number(9_876_543_210L));
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).noneMatch(one -> one.startsWith("cut")));
@@ -70,7 +70,7 @@ class DetailsViewTest {
     @Test
     void showsWhitespaceInKey(FxRobot robot) {
         keys.put("/k ", "v");
-        robot.interact(() -> model.choose(Optional.of(Key.of("/k "))));
+        robot.interact(() -> model.select(Optional.of(Key.of("/k "))));
         assertThat(robot.lookup("#exact-key").queryAs(Label.class).getText()).isEqualTo("\"/k \"");
     }
 

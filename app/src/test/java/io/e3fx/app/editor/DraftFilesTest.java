@@ -34,7 +34,7 @@ class DraftFilesTest {
     Path folder;
 
     @Test
-    void draftsOfFormat1AreReadAndCanBeSavedAndRemoved(@TempDir Path recorded) throws Exception {
+    void readsSavesAndRemovesFormat1Drafts(@TempDir Path recorded) throws Exception {
         RecordedFiles.copy("format-1/drafts", recorded);
         DraftFiles files = new DraftFiles(recorded, DraftLimits.DEFAULTS);
         List<Draft> drafts = files.load().drafts();
@@ -77,7 +77,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void aDraftComesBackAsItWas() throws IOException {
+    void roundTripsDraft() throws IOException {
         files().save(DRAFT);
         assertThat(files().load()).isEqualTo(new DraftFiles.Found(List.of(DRAFT), List.of()));
         files().remove(DRAFT);
@@ -85,7 +85,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void aDraftKeepsTheLeaseOfItsKey() throws IOException {
+    void persistsLease() throws IOException {
         KeyNode leased = new KeyNode(
                 Key.of("/a"),
                 Optional.of(Bytes.of("old")),
@@ -103,7 +103,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void aMergeComesBackWithItsDraft() throws IOException {
+    void persistsMergeWithDraft() throws IOException {
         Draft merging = withMerge("a\nb\n", "0-2 2-4-BY_HAND");
         files().save(merging);
         assertThat(files().load().drafts()).isEqualTo(List.of(merging));
@@ -114,9 +114,9 @@ class DraftFilesTest {
     }
 
     @Test
-    void aMergeThatIsTooLargeIsLeftOutAndTheDraftIsNot() throws IOException {
-        int most = (int) (DraftFiles.MOST_FILE_BYTES / 6);
-        Draft merging = withMerge("x".repeat(most), "");
+    void savesDraftWithoutOversizedMerge() throws IOException {
+        int maximum = (int) (DraftFiles.MAX_FILE_BYTES / 6);
+        Draft merging = withMerge("x".repeat(maximum), "");
         files().save(merging);
 
         assertThat(files().load().drafts()).isEqualTo(List.of(DRAFT));
@@ -125,7 +125,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void placesThatAreNotInTheTextOfAMergeAreRefused() {
+    void rejectsConflictRangesOutsideText() {
         for (String wrong : List.of("0-9", "2-1", "0-2 1-3", "x", "0-1-PERHAPS", "0")) {
             assertThatThrownBy(() -> MergeProgress.parse("abcd", wrong))
                     .as(wrong)
@@ -134,7 +134,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void theDraftOfAKeyThatExpiresIsForgottenToo() throws IOException {
+    void removesDraftOfKeyWithTtl() throws IOException {
         Draft draft = new Draft(expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), Bytes.of("x"));
         files().save(draft);
         files().remove(draft);
@@ -142,7 +142,7 @@ class DraftFilesTest {
     }
 
     @Test
-    void theDraftOfASecondWindowIsNotRemoved() throws IOException {
+    void doesNotRemoveDraftOfAnotherAppInstance() throws IOException {
         Draft other = new Draft(key("/a/b", "old", 5), Bytes.of("typed elsewhere"));
         files().save(other);
         files().remove(DRAFT);
@@ -150,14 +150,14 @@ class DraftFilesTest {
     }
 
     @Test
-    void onlyTheOwnerCanReadIt() throws IOException {
+    void fileIsReadableOnlyByOwner() throws IOException {
         files().save(DRAFT);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
                 .isEqualTo("rw-------");
     }
 
     @Test
-    void aFileThatWasCutAnywhereIsSetAsideAndTheOthersComeBack() throws IOException {
+    void quarantinesTruncatedFileAndLoadsOthers() throws IOException {
         Draft other = new Draft(key("/other", "x", 6), Bytes.of("y"));
         files().save(DRAFT);
         Path cut = file();
@@ -167,7 +167,7 @@ class DraftFilesTest {
             files().save(other);
             DraftFiles.Found found = files().load();
             assertThat(found.drafts()).isEqualTo(List.of(other));
-            assertThat(found.damaged()).hasSize(1);
+            assertThat(found.corrupt()).hasSize(1);
         }
     }
 

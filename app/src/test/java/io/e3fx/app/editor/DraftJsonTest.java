@@ -14,7 +14,7 @@ class DraftJsonTest {
                 "{'version':2,'keyBase64':'/w==','separator':':','own':false,'baseBase64':'/g==','modifiedIndex':5000000000,"
                         + "'createdIndex':3,'expiration':'2030-01-02T03:04:05Z','lease':-9,'text':''}"
             })
-    void theStoredFormatIsStable(String stored) throws Exception {
+    void storedFormatIsStable(String stored) throws Exception {
         String text = stored.replace('\'', '"');
         assertThat(DraftJson.render(DraftJson.parse(text))).isEqualTo(text);
     }

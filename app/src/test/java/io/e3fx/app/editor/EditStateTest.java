@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.editor.EditState.Editing;
 import io.e3fx.app.editor.EditState.Input;
 import io.e3fx.app.editor.EditState.Note;
-import io.e3fx.app.editor.EditState.Remark;
+import io.e3fx.app.editor.EditState.ViewNote;
 import io.e3fx.app.editor.EditState.Theirs;
 import io.e3fx.app.editor.EditState.Theirs.Removal;
 import io.e3fx.app.formats.ValueWarning;
@@ -21,7 +21,7 @@ import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
@@ -41,15 +41,15 @@ class EditStateTest {
             new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
     private final EditState viewing = EditState.initial()
-            .next(new Input.Chosen(Optional.of(Key.of("/k"))))
+            .next(new Input.Selected(Optional.of(Key.of("/k"))))
             .next(new Input.Read(BASE));
     private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
     private final EditState saving = typed.next(new Input.Save());
 
     @Test
-    void aShownValueGoesWhenItsPermissionIsRevokedButNotWhenTheClusterIsUnreachable() {
+    void hidesValueWhenPermissionIsRevokedButNotWhenUnreachable() {
         EditState viewing = new EditState.Viewing(BASE);
-        EtcdException denied = new RefusedException(EtcdError.of(Reason.PERMISSION_DENIED, 401, "permission denied"));
+        EtcdException denied = new RejectedException(EtcdError.of(Reason.PERMISSION_DENIED, 401, "permission denied"));
         assertThat(viewing.next(new Input.NotRead(BASE.key(), denied)))
                 .isEqualTo(new EditState.Unreadable(BASE.key(), denied));
         assertThat(viewing.next(new Input.NotRead(BASE.key(), new ClientException(Reason.UNREACHABLE, ""))))
@@ -57,47 +57,47 @@ class EditStateTest {
     }
 
     @Test
-    void aChosenKeyIsReadAndShown() {
+    void loadsAndShowsSelectedKey() {
         assertThat(viewing).isEqualTo(new EditState.Viewing(BASE));
     }
 
     @Test
-    void anAnswerAboutAnotherKeyIsPassedOver() {
+    void ignoresResponseForAnotherKey() {
         assertThat(viewing.next(new Input.Read(key("/other", "x", 9)))).isEqualTo(viewing);
-        assertThat(viewing.next(new Input.NotThere(Key.of("/other")))).isEqualTo(viewing);
+        assertThat(viewing.next(new Input.NotFound(Key.of("/other")))).isEqualTo(viewing);
     }
 
     @Test
-    void nothingIsTypedBeforeEditingBegins() {
+    void ignoresTypingBeforeEditingBegins() {
         assertThat(viewing.next(new Input.Typed(Bytes.of("x")))).isEqualTo(viewing);
     }
 
     @Test
-    void aDirectoryIsNotEdited() {
+    void doesNotEditDirectory() {
         EditState shown = new EditState.Viewing(directory("/k", 5));
         assertThat(shown.next(new Input.Begin())).isEqualTo(shown);
     }
 
     @Test
-    void anUnchangedDraftIsNotSaved() {
+    void doesNotSaveUnchangedDraft() {
         EditState unchanged = viewing.next(new Input.Begin());
         assertThat(unchanged.next(new Input.Save())).isEqualTo(unchanged);
     }
 
     @Test
-    void aSavedDraftIsShown() {
+    void showsSavedValue() {
         KeyNode saved = key("/k", "mine", 6);
         assertThat(saving.next(applied(saved))).isEqualTo(new EditState.Viewing(saved));
     }
 
     @Test
-    void aChangeThatOvertookTheAnswerIsShownInstead() {
+    void showsNewerChangeThatArrivedBeforeSaveResponse() {
         EditState overtaken = saving.next(new Input.ServerChanged(NEWER));
         assertThat(overtaken.next(applied(key("/k", "mine", 6)))).isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
-    void aConflictShowsTheirsAndKeepsMine() {
+    void conflictShowsServerValueAndKeepsDraft() {
         EditState comparing = saving.next(LEASED_CONFLICT);
         assertThat(comparing).isEqualTo(new EditState.Comparing(BASE, Bytes.of("mine")));
         assertThat(comparing.next(new Input.Read(NEWER)))
@@ -105,33 +105,33 @@ class EditStateTest {
     }
 
     @Test
-    void aConflictWithARemovalKeepsMine() {
-        assertThat(saving.next(LEASED_CONFLICT).next(new Input.NotThere(Key.of("/k"))))
+    void conflictWithRemovalKeepsDraft() {
+        assertThat(saving.next(LEASED_CONFLICT).next(new Input.NotFound(Key.of("/k"))))
                 .isEqualTo(new Editing(
                         BASE, Bytes.of("mine"), new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
     }
 
     @Test
-    void keepingMineBuildsOnTheirIndex() {
+    void keepMineRebasesOnServerRevision() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));
     }
 
     @Test
-    void takingTheirsShowsThem() {
+    void takeTheirsShowsServerValue() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.TakeTheirs())).isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
-    void anUnansweredSaveThatTurnsOutToBeDoneIsShown() {
+    void detectsAppliedSaveAfterLostResponse() {
         KeyNode done = key("/k", "mine", 6);
         EditState resolving = saving.next(UNANSWERED);
-        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, Remark.SAVED_AFTER_ALL));
+        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, ViewNote.SAVED_AFTER_ALL));
     }
 
     @Test
-    void anUnansweredSaveThatDoesNotShowIsSaidToBeUnknown() {
+    void reportsUnknownOutcomeIfSaveIsNotVisible() {
         EditState resolving = saving.next(UNANSWERED);
         assertThat(resolving.next(new Input.Read(BASE)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
@@ -140,26 +140,26 @@ class EditStateTest {
     }
 
     @Test
-    void aSaveThatWasSurelyNotDoneLeavesTheDraft() {
+    void failedSaveKeepsDraft() {
         assertThat(saving.next(new Input.Written(new WriteOutcome.Rejected(PROBLEM))))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Failed(PROBLEM)));
     }
 
     @Test
-    void aChangeOnTheServerWhileTypingNeverTouchesTheDraft() {
+    void concurrentChangeKeepsDraft() {
         EditState changed = typed.next(new Input.ServerChanged(NEWER));
         assertThat(changed).isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Changed(NEWER), NONE));
         assertThat(changed.next(new Input.Typed(Bytes.of("mine 2"))).typed()).contains(Bytes.of("mine 2"));
     }
 
     @Test
-    void aMemberThatLagsBehindMakesNoConflict() {
+    void laggingMemberCausesNoConflict() {
         assertThat(typed.next(new Input.Read(key("/k", "older", 4)))).isEqualTo(typed);
         assertThat(typed.next(new Input.Read(key("/k", "old", 4)))).isEqualTo(typed);
     }
 
     @Test
-    void aRemovalOnTheServerWhileTypingNeverTouchesTheDraft() {
+    void concurrentRemovalKeepsDraft() {
         EditState removed = typed.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
         assertThat(removed)
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
@@ -168,7 +168,7 @@ class EditStateTest {
     }
 
     @Test
-    void whileReadingTheNewestValueIsShown() {
+    void showsNewestValueWhileViewing() {
         assertThat(viewing.next(new Input.ServerChanged(NEWER))).isEqualTo(new EditState.Viewing(NEWER));
         assertThat(viewing.next(new Input.ServerChanged(key("/k", "older", 4)))).isEqualTo(viewing);
         assertThat(viewing.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED)))
@@ -176,7 +176,7 @@ class EditStateTest {
     }
 
     @Test
-    void aDraftWithReplacementCharactersIsSavedOnlyAfterAWarning() {
+    void warnsBeforeSavingReplacementCharacters() {
         EditState lossy = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("a\uFFFD\uFFFD")));
         assertThat(lossy.next(new Input.SaveAnyway())).isEqualTo(lossy);
         EditState warned = lossy.next(new Input.Save());
@@ -189,7 +189,7 @@ class EditStateTest {
     }
 
     @Test
-    void jsonThatBrokeIsSavedOnlyAfterAWarning() {
+    void warnsBeforeSavingInvalidJson() {
         KeyNode json = key("/k", "{\"a\": 1}", 5);
         EditState warned = new EditState.Viewing(json)
                 .next(new Input.Begin())
@@ -205,7 +205,7 @@ class EditStateTest {
     }
 
     @Test
-    void aWarningIsAboutTheDraftAsItWas() {
+    void typingClearsWarning() {
         EditState warned = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
                 .next(new Input.Save());
@@ -216,11 +216,11 @@ class EditStateTest {
     }
 
     @Test
-    void aDraftWithReplacementCharactersIsCreatedAgainOnlyAfterAWarning() {
+    void warnsBeforeRecreatingKeyWithReplacementCharacters() {
         EditState removed = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
                 .next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
-        EditState warned = removed.next(new Input.CreateAgain());
+        EditState warned = removed.next(new Input.Recreate());
         assertThat(warned)
                 .isEqualTo(new Editing(
                         BASE,
@@ -231,13 +231,13 @@ class EditStateTest {
     }
 
     @Test
-    void aKeyThatIsMadeAgainIsShownAgain() {
+    void showsRecreatedKey() {
         assertThat(new EditState.Gone(Key.of("/k"), Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
                 .isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test
-    void anotherTimeToLiveOfTheSameValueIsNoChangeOfSomeoneElse() {
+    void ttlOnlyChangeIsNotAConflict() {
         KeyNode renewed = expiring("/k", "old", 8, Instant.EPOCH);
         assertThat(typed.next(new Input.ServerChanged(renewed)))
                 .isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
@@ -245,15 +245,15 @@ class EditStateTest {
     }
 
     @Test
-    void aSaveThatARenewalHasOvertakenIsToBeSentOnceMore() {
+    void saveCanBeRetriedAfterConcurrentTtlRenewal() {
         KeyNode renewed = key("/k", "old", 8);
-        EditState refused = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
-        assertThat(refused).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
-        assertThat(refused.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
+        EditState rejected = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
+        assertThat(rejected).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
+        assertThat(rejected.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
     }
 
     @Test
-    void aValueThatIsPutBackIsNoConflictAnyMore() {
+    void conflictClearsWhenServerValueIsReverted() {
         KeyNode back = key("/k", "old", 9);
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(back)))
@@ -261,16 +261,16 @@ class EditStateTest {
     }
 
     @Test
-    void whatTheServerHasAlreadyIsNotWritten() {
+    void skipsSaveIfServerHasSameValue() {
         KeyNode same = key("/k", "mine", 8);
-        EditState shown = new EditState.Viewing(same, Remark.ALREADY_SO);
+        EditState shown = new EditState.Viewing(same, ViewNote.ALREADY_SO);
         assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
                 .isEqualTo(shown);
         assertThat(saving.next(LEASED_CONFLICT).next(new Input.Read(same))).isEqualTo(shown);
     }
 
     @Test
-    void whatIsMergedIsSavedOverWhatWasPutIntoIt() {
+    void savesMergeResultAgainstMergedRevision() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
@@ -278,7 +278,7 @@ class EditStateTest {
     }
 
     @Test
-    void whatChangedDuringAMergeIsStillToBeMerged() {
+    void changeDuringMergeRemainsAConflict() {
         KeyNode newest = key("/k", "newest", 9);
         EditState conflict = typed.next(new Input.ServerChanged(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged(Bytes.of("both"), NEWER)))
@@ -298,7 +298,7 @@ class EditStateTest {
             assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));
         }
         assertThat(saving.next(new Input.Written(new WriteOutcome.Conflict(BASE.key(), Optional.empty()))))
-                .isEqualTo(comparing.next(new Input.NotThere(BASE.key())));
+                .isEqualTo(comparing.next(new Input.NotFound(BASE.key())));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.e3fx.app.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.compare.MergeText.Answer;
+import io.e3fx.app.compare.MergeText.Resolution;
 import io.e3fx.app.compare.MergeViewModel;
 import io.e3fx.app.editor.EditorPages.Page;
 import io.e3fx.app.fx.Background;
@@ -33,9 +33,9 @@ class EditorPagesTest {
         edit("/k", "mine");
         pages.toggleDraftChange();
         keys.put("/other", "x");
-        editor.choose(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(Key.of("/other")));
         assertThat(page()).isInstanceOf(Page.Value.class);
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         assertThat(page()).isInstanceOf(Page.DraftChange.class);
         editor.save();
         assertThat(page()).isInstanceOf(Page.Value.class);
@@ -72,11 +72,11 @@ class EditorPagesTest {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
-        merge().choose(Answer.BOTH);
+        merge().choose(Resolution.BOTH);
         MergeViewModel before = merge();
         keys.put("/other", "x");
-        editor.choose(Optional.of(Key.of("/other")));
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(Key.of("/k")));
         assertThat(merge()).isSameAs(before);
     }
 
@@ -85,14 +85,14 @@ class EditorPagesTest {
         edit("/k", "1 mine\nb\nc\nd\n2 mine\n", "1\nb\nc\nd\n2\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
         pages.merge();
-        assertThat(kept().merge()).as("nothing was done by hand").isEmpty();
-        merge().choose(Answer.BOTH);
+        assertThat(storedDraft().merge()).as("nothing was done by hand").isEmpty();
+        merge().choose(Resolution.BOTH);
         merge().type("by hand\n" + text());
         String before = text();
         EditorViewModel next = new EditorViewModel(keys, background, kit.clock());
         try (EditorPages nextPages = new EditorPages(next, background)) {
-            next.restore(List.of(kept()));
-            next.choose(Optional.of(Key.of("/k")));
+            next.restore(List.of(storedDraft()));
+            next.select(Optional.of(Key.of("/k")));
             Page.Merging back = (Page.Merging) nextPages.pageProperty().get();
             MergeViewModel.State.Ready ready =
                     (MergeViewModel.State.Ready) back.merge().stateProperty().get();
@@ -100,7 +100,7 @@ class EditorPagesTest {
             assertThat(ready.text().openCount()).isEqualTo(1);
             assertThat(next.draftsProperty().get())
                     .isEqualTo(editor.draftsProperty().get());
-            back.merge().choose(Answer.THEIRS);
+            back.merge().choose(Resolution.THEIRS);
             nextPages.useMerged(
                     ((MergeViewModel.State.Ready) back.merge().stateProperty().get())
                             .text()
@@ -116,10 +116,10 @@ class EditorPagesTest {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
-        merge().choose(Answer.BOTH);
-        assertThat(kept().merge()).isPresent();
+        merge().choose(Resolution.BOTH);
+        assertThat(storedDraft().merge()).isPresent();
         pages.showValue();
-        assertThat(kept().merge()).isEmpty();
+        assertThat(storedDraft().merge()).isEmpty();
     }
 
     @Test
@@ -127,9 +127,9 @@ class EditorPagesTest {
         edit("/k", "mine\n", "base\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
-        merge().choose(Answer.BOTH);
+        merge().choose(Resolution.BOTH);
         pages.close();
-        assertThat(kept().merge()).isPresent();
+        assertThat(storedDraft().merge()).isPresent();
     }
 
     @Test
@@ -145,12 +145,12 @@ class EditorPagesTest {
 
     private void edit(String key, String draft, String base) {
         keys.put(key, base);
-        editor.choose(Optional.of(Key.of(key)));
+        editor.select(Optional.of(Key.of(key)));
         editor.edit();
         editor.type(Bytes.of(draft));
     }
 
-    private Draft kept() {
+    private Draft storedDraft() {
         return editor.draftsProperty().get().get(Key.of("/k"));
     }
 

@@ -38,7 +38,7 @@ class EditorViewModelTest {
     void saveReplacesValue(ApiVersion api) {
         keys.use(api);
         keys.put("/k", "old");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("new"));
         editor.save();
@@ -54,9 +54,9 @@ class EditorViewModelTest {
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 kit.clock(),
                 key -> Optional.of(directory).filter(known -> known.key().equals(key)));
-        knowing.choose(Optional.of(Key.of("/large")));
+        knowing.select(Optional.of(Key.of("/large")));
         assertThat(knowing.stateProperty().get().shown()).contains(directory);
-        knowing.choose(Optional.of(Key.of("/k")));
+        knowing.select(Optional.of(Key.of("/k")));
         assertThat(keys.takeReads()).containsExactly("/k");
     }
 
@@ -65,7 +65,7 @@ class EditorViewModelTest {
     void doesNotOverwriteConcurrentChange(ApiVersion api) {
         keys.use(api);
         keys.put("/k", "old");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         keys.put("/k", "theirs");
@@ -81,7 +81,7 @@ class EditorViewModelTest {
     void restoredDraftDoesNotOverwriteOtherValueWithSameRevision() {
         editor.restore(List.of(draftOfAnotherHistory()));
         keys.put("/k", "theirs");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
 
         editor.save();
 
@@ -97,7 +97,7 @@ class EditorViewModelTest {
         editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
         KeyNode now = keys.put("/k", "from the snapshot").node();
 
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.revert();
 
         assertThat(editor.stateProperty().get()).isEqualTo(new EditState.Viewing(now));
@@ -112,7 +112,7 @@ class EditorViewModelTest {
     void readsKeyAfterSaveWithUnknownOutcome(ApiVersion api) {
         keys.use(api);
         keys.put("/k", "old");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         keys.traffic()
@@ -136,13 +136,13 @@ class EditorViewModelTest {
     void draftReturnsWithItsKey() {
         keys.put("/k", "old");
         keys.put("/other", "x");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        editor.choose(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(Key.of("/other")));
         assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         assertThat(editor.stateProperty().get()).isInstanceOfSatisfying(EditState.Editing.class, editing -> {
             assertThat(editing.draft()).isEqualTo(Bytes.of("mine"));
             assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class);
@@ -153,7 +153,7 @@ class EditorViewModelTest {
     void warnsBeforeOverwritingLostBytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("b\uFFFD"));
         editor.save();
@@ -168,7 +168,7 @@ class EditorViewModelTest {
     void saveAfterWarningIsStillGuarded() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("b\uFFFD"));
         editor.save();
@@ -182,11 +182,11 @@ class EditorViewModelTest {
     void warnsBeforeRecreatingKeyWithLostBytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "old");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("\uFFFD"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
-        editor.createAgain();
+        editor.recreate();
         assertThat(keys.value("/k")).isEmpty();
         editor.saveAnyway();
         assertThat(keys.value("/k")).contains("\uFFFD");
@@ -195,11 +195,11 @@ class EditorViewModelTest {
     @Test
     void recreatesDeletedKeyFromDraft() {
         keys.put("/k", "old");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
         editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
-        editor.createAgain();
+        editor.recreate();
         assertThat(keys.value("/k")).contains("mine");
     }
 
@@ -207,14 +207,14 @@ class EditorViewModelTest {
     void openKeyFollowsWatchAndIsShownWithoutLoading() {
         keys.put("/k", "old");
         keys.put("/other", "x");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.keepOpen(List.of(Key.of("/k"), Key.of("/other")));
-        editor.choose(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(Key.of("/other")));
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "new"))));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         assertThat(states)
                 .first()
                 .isEqualTo(new EditState.Viewing(keys.node("/k").orElseThrow()));
@@ -226,25 +226,25 @@ class EditorViewModelTest {
         keys.put("/d", "old");
         keys.put("/other", "x");
         editor.keepOpen(List.of(Key.of("/k"), Key.of("/d"), Key.of("/other")));
-        editor.choose(Optional.of(Key.of("/d")));
+        editor.select(Optional.of(Key.of("/d")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        editor.choose(Optional.of(Key.of("/k")));
-        editor.choose(Optional.of(Key.of("/other")));
+        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/other")));
         editor.keepOpen(List.of(Key.of("/other")));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         assertThat(states).first().isEqualTo(new EditState.Loading(Key.of("/k")));
-        editor.choose(Optional.of(Key.of("/d")));
+        editor.select(Optional.of(Key.of("/d")));
         assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
     }
 
     @Test
     void saveAfterMergeIsGuardedByMergedRevision() {
         keys.put("/k", "a\nb\nc\n");
-        editor.choose(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine\nb\nc\n"));
         keys.put("/k", "a\nb\ntheirs\n");
@@ -295,14 +295,14 @@ class EditorViewModelTest {
         draft("/k");
         editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         keys.put("/k", "theirs");
-        editor.createAgain();
+        editor.recreate();
         assertThat(editing().note())
                 .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.105", Key.of("/k"))));
     }
 
     private void draft(String key) {
         keys.put(key, "old");
-        editor.choose(Optional.of(Key.of(key)));
+        editor.select(Optional.of(Key.of(key)));
         editor.edit();
         editor.type(Bytes.of("mine"));
     }

@@ -201,7 +201,7 @@ class EditorViewTest implements EditorActions {
         keys.use(ApiVersion.V2);
         keys.put("/d/k", "green");
         robot.interact(() -> {
-            model.choose(Optional.of(Key.of("/d/k")));
+            model.select(Optional.of(Key.of("/d/k")));
             model.edit();
             model.type(Bytes.of("red"));
         });
@@ -225,7 +225,7 @@ class EditorViewTest implements EditorActions {
     private void edit(FxRobot robot, String base, String draft) {
         keys.put("/k", base);
         robot.interact(() -> {
-            model.choose(Optional.of(Key.of("/k")));
+            model.select(Optional.of(Key.of("/k")));
             model.edit();
             model.type(Bytes.of(draft));
         });
@@ -254,10 +254,10 @@ class EditorViewTest implements EditorActions {
     public void copy(String text, String what) {}
 
     @Override
-    public boolean keepsHistory() {
+    public boolean hasHistory() {
         return false;
     }
 
     @Override
-    public void bringBack(Key path) {}
+    public void restore(Key path) {}
 }

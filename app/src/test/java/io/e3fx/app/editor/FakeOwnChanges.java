@@ -21,7 +21,7 @@ final class FakeOwnChanges implements OwnChanges {
     }
 
     @Override
-    public Optional<String> way(Key key, long modRevision) {
+    public Optional<String> changeSource(Key key, long modRevision) {
         return Optional.ofNullable(ways.get(modRevision));
     }
 

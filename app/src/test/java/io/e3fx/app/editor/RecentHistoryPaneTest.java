@@ -42,7 +42,7 @@ class RecentHistoryPaneTest {
     }
 
     @Test
-    void onlyTheKeyAtWhichTheSelectionStopsIsRead(FxRobot robot) {
+    void readsOnlyLastSelectedKey(FxRobot robot) {
         robot.interact(() -> {
             for (int i = 1; i <= 50; i++) {
                 pane.show(past.version("/" + i, 3));
@@ -57,7 +57,7 @@ class RecentHistoryPaneTest {
     }
 
     @Test
-    void aHiddenPaneReadsOnlyWhenItIsShownAgain(FxRobot robot) {
+    void defersReadWhileHidden(FxRobot robot) {
         robot.interact(() -> {
             tab.setVisible(false);
             pane.show(past.version("/invisible", 2));

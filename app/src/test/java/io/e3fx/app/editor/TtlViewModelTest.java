@@ -48,11 +48,11 @@ class TtlViewModelTest {
     void setsTtlWithCompareAndSwap(ApiVersion api) {
         keys.use(api);
         KeyNode node = show("/k", Ttl.NONE);
-        model.set(Duration.ofSeconds(60), Notice.TELL);
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(last())
                 .isEqualTo(new Write.Put(
                         Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Guard.modRevision(node.modRevision())));
-        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Fine());
+        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Ok());
     }
 
     @Test
@@ -79,7 +79,7 @@ class TtlViewModelTest {
         keys.use(ApiVersion.V2);
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
-        model.set(Duration.ofSeconds(60), Notice.TELL);
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
         model.set(Duration.ofSeconds(5), Notice.QUIET);
         assertThat(last()).isEqualTo(new Write.SetTtl(Key.of("/d"), new Ttl.Seconds(5), Guard.NONE));
@@ -93,10 +93,10 @@ class TtlViewModelTest {
         keys.use(api);
         show("/k", Ttl.NONE);
         keys.put("/k", "theirs");
-        model.set(Duration.ofSeconds(60), Notice.TELL);
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(model.outcomeProperty().get())
                 .isInstanceOfSatisfying(
-                        Outcome.Wrong.class,
+                        Outcome.Failed.class,
                         wrong -> assertThat(wrong.result()).isInstanceOf(WriteOutcome.Conflict.class));
         assertThat(reads).hasValue(1);
         assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
@@ -108,9 +108,9 @@ class TtlViewModelTest {
         keys.use(api);
         show("/k", Ttl.NONE);
         keys.delete("/k");
-        model.set(Duration.ofSeconds(60), Notice.TELL);
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(model.outcomeProperty().get())
-                .isEqualTo(new Outcome.Wrong(
+                .isEqualTo(new Outcome.Failed(
                         new WriteOutcome.Conflict(Key.of("/k"), Optional.empty()),
                         Optional.of(new ConflictText("problem.100", Key.of("/k")))
                                 .filter(_ -> api == ApiVersion.V2)));
@@ -121,7 +121,7 @@ class TtlViewModelTest {
         keys.use(ApiVersion.V2);
         keys.put("/k", "\uFFFD");
         model.show(keys.node("/k").orElseThrow());
-        model.set(Duration.ofSeconds(60), Notice.TELL);
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
         assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.LostBytes());
         model.remove();
         assertThat(keys.takeWrites()).isEmpty();
@@ -145,7 +145,7 @@ class TtlViewModelTest {
         kit.clock().advance(Duration.ofSeconds(20));
         model.extend(Duration.ofSeconds(60), Notice.QUIET);
         model.set(Duration.ofSeconds(60), Notice.QUIET);
-        model.putOn(8);
+        model.attachTo(8);
         model.remove();
         assertThat(keys.takeWrites()).isEmpty();
         assertThat(unconfirmed).hasSize(4);

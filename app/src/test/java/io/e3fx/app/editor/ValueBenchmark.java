@@ -48,7 +48,7 @@ import org.testfx.util.WaitForAsyncUtils;
 class ValueBenchmark {
 
     /** Half a second of frames, to cover the highlighting and validation that follow a pause in typing. */
-    private static final int AFTERWARDS = 30;
+    private static final int SETTLE_FRAMES = 30;
 
     private static final int SIZE = 1 << 20;
     private static final int GOAL_MILLIS = 100;
@@ -72,7 +72,7 @@ class ValueBenchmark {
                 Object::toString,
                 new FakeOwnChanges());
         Scene scene = new Scene(view, 900, 800);
-        new Theme(Settings.Appearance.LIGHT).dress(scene);
+        new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);
         stage.show();
     }
@@ -132,10 +132,10 @@ class ValueBenchmark {
         keys.put("/large", value);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         open(robot, "/large");
-        double seconds = (System.nanoTime() - began) / 1e9;
-        Frames.await(AFTERWARDS);
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
+        Frames.await(SETTLE_FRAMES);
         note("1 MiB of %s, opened in %.2f s".formatted(what, seconds), meter.stop());
         System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
 
@@ -152,7 +152,7 @@ class ValueBenchmark {
 
         meter = StallMeter.start();
         type(robot, 40);
-        Frames.await(AFTERWARDS);
+        Frames.await(SETTLE_FRAMES);
         note("  typing 40 letters in the middle", meter.stop());
 
         meter = StallMeter.start();
@@ -166,7 +166,7 @@ class ValueBenchmark {
     }
 
     private void open(FxRobot robot, String key) throws Exception {
-        robot.interact(() -> model.choose(Optional.of(Key.of(key))));
+        robot.interact(() -> model.select(Optional.of(Key.of(key))));
         await(() -> model.stateProperty().get() instanceof EditState.Viewing);
         StallMeter.settle();
     }
@@ -214,11 +214,11 @@ class ValueBenchmark {
         public void copy(String text, String what) {}
 
         @Override
-        public boolean keepsHistory() {
+        public boolean hasHistory() {
             return false;
         }
 
         @Override
-        public void bringBack(Key path) {}
+        public void restore(Key path) {}
     }
 }

@@ -20,7 +20,7 @@ class EventRingTest {
     private final EventRing ring = new EventRing(Watch.subtree(Key.of("/app")));
 
     @Test
-    void whatIsKnownFromHistoryAndWasSeenIsOneEventWithItsTime() {
+    void deduplicatesHistoryAndLiveEventKeepingTimestamp() {
         assertThat(ring.add(seen(set("/app/a", 7)))).isTrue();
         ring.add(past(set("/app/a", 7)));
         ring.add(past(set("/app/b", 7)));
@@ -32,53 +32,53 @@ class EventRingTest {
     }
 
     @Test
-    void eventsOfOtherPlacesAreLeftOut() {
+    void ignoresEventsOutOfScope() {
         assertThat(ring.add(seen(set("/apple", 1)))).isFalse();
         assertThat(ring.add(seen(set("/", 2)))).isFalse();
         assertThat(ring.newestFirst()).isEmpty();
     }
 
     @Test
-    void ofAKeyWhatIsBelowItsNameIsLeftOut() {
+    void keyScopeExcludesDescendants() {
         EventRing one = new EventRing(Watch.key(Key.of("/app")));
         assertThat(one.add(seen(set("/app", 1)))).isTrue();
         assertThat(one.add(seen(set("/app/a", 2)))).isFalse();
     }
 
     @Test
-    void aDirectoryAboveTakesThePlaceWithIt() {
+    void includesRemovalOfParentDirectory() {
         EventRing deep = new EventRing(Watch.key(Key.of("/app/in/a")));
         deep.add(seen(KeyNodes.removal(Action.DELETE, "/app", true, 5)));
         assertThat(deep.newestFirst()).hasSize(1);
     }
 
     @Test
-    void ofAFloodTheNewestAreKept() {
-        for (int index = 1; index <= EventRing.MOST; index++) {
+    void evictsOldestEventsWhenFull() {
+        for (int index = 1; index <= EventRing.MAX_EVENTS; index++) {
             ring.add(seen(set("/app/a", index)));
         }
-        assertThat(ring.isCut()).isFalse();
-        ring.add(seen(set("/app/a", EventRing.MOST + 1)));
-        assertThat(ring.isCut()).isTrue();
-        assertThat(ring.newestFirst()).hasSize(EventRing.MOST);
+        assertThat(ring.isTruncated()).isFalse();
+        ring.add(seen(set("/app/a", EventRing.MAX_EVENTS + 1)));
+        assertThat(ring.isTruncated()).isTrue();
+        assertThat(ring.newestFirst()).hasSize(EventRing.MAX_EVENTS);
         assertThat(keys()).startsWith("/app/a 1001").endsWith("/app/a 2");
     }
 
     @Test
-    void ofALongHistoryTheNewestFillWhatIsMissing() {
+    void fillsRemainingCapacityWithNewestHistory() {
         ring.add(seen(set("/app/a", 5000)));
         ring.add(seen(set("/app/a", 4000)));
         ring.addPast(LongStream.rangeClosed(1, 5000)
                 .mapToObj(back -> set("/app/a", 5001 - back))
                 .toList());
-        assertThat(ring.isCut()).isTrue();
-        assertThat(ring.newestFirst()).hasSize(EventRing.MOST);
+        assertThat(ring.isTruncated()).isTrue();
+        assertThat(ring.newestFirst()).hasSize(EventRing.MAX_EVENTS);
         assertThat(keys()).startsWith("/app/a 5000", "/app/a 4999").endsWith("/app/a 4001");
     }
 
     @Test
-    void ofLargeValuesFewerAreKept() {
-        String large = "x".repeat((int) EventRing.MOST_CHARACTERS / 2);
+    void limitsTotalValueSize() {
+        String large = "x".repeat((int) EventRing.MAX_CHARACTERS / 2);
         for (int index = 1; index <= 3; index++) {
             ring.add(seen(KeyNodes.set(KeyNodes.key("/app/a", large, index))));
         }

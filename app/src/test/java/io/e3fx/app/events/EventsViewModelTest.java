@@ -33,17 +33,17 @@ class EventsViewModelTest {
     private final List<Long> limits = new ArrayList<>();
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final List<Event> history = new ArrayList<>();
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> requested = new ArrayList<>();
 
     @Test
     void loadsHistoryWhenShownAndAppendsEvents() {
         EventsViewModel model = withHistory();
         history.add(set("/a", 2));
         model.accept(List.of(new WatchUpdate.Reload(3), changed("/a", 4)));
-        assertThat(asked).isEmpty();
+        assertThat(requested).isEmpty();
         model.watchedProperty().set(true);
         model.accept(List.of(changed("/b", 5)));
-        assertThat(asked).containsExactly("/");
+        assertThat(requested).containsExactly("/");
         assertThat(keys(model)).containsExactly("/b", "/a", "/a");
         assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Read(COVERAGE));
     }
@@ -67,7 +67,7 @@ class EventsViewModelTest {
         kit.clock().advance(Duration.ofSeconds(10));
         model.follow(Watch.subtree(Key.of("/a")));
         assertThat(keys(model)).containsExactly("/a/x");
-        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Untold(reloaded));
+        assertThat(model.stateProperty().get().past()).isEqualTo(new Past.Unavailable(reloaded));
     }
 
     @Test
@@ -86,18 +86,18 @@ class EventsViewModelTest {
         EventsViewModel model = withHistory();
         model.watchedProperty().set(true);
         history.add(set("/old", 2));
-        model.lookFurther();
+        model.searchFurther();
         assertThat(keys(model)).containsExactly("/old");
-        model.lookFurther();
+        model.searchFurther();
         model.accept(List.of(new WatchUpdate.Reload(8)));
-        model.lookFurther();
+        model.searchFurther();
         model.follow(Watch.subtree(Key.of("/a")));
         assertThat(limits).containsExactly(1_000L, 10_000L, 20_000L, 1_000L, 10_000L, 1_000L);
     }
 
     private EventsViewModel withHistory() {
         PastKeys past = new PastKeys(new KitKeys(kit, ApiVersion.V3), (key, _, maxRevisions, sink) -> {
-            asked.add(key.toString());
+            requested.add(key.toString());
             limits.add(maxRevisions);
             history.forEach(sink);
             return COVERAGE;

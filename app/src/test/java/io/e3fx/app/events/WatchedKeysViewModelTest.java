@@ -55,7 +55,7 @@ class WatchedKeysViewModelTest {
         assertThat(reported()).containsExactly("CREATED /app/in/it", "CREATED /key");
         accept(keys.put("/key", "2"), keys.deleteTree("/app"));
         assertThat(reported()).startsWith("DELETED /app", "CHANGED /key").hasSize(4);
-        model.forget();
+        model.markAllSeen();
         assertThat(reported()).isEmpty();
         marked.toggle(Key.of("/key"));
         accept(keys.put("/key", "3"));
@@ -72,7 +72,7 @@ class WatchedKeysViewModelTest {
         Event late = keys.put("/key", "2");
         accept(late, keys.put("/key", "theirs"));
         own.add(late.node().modRevision());
-        model.tell();
+        model.publish();
         assertThat(reported()).containsExactly("CHANGED /key");
     }
 
@@ -86,19 +86,19 @@ class WatchedKeysViewModelTest {
                 kit.clock());
         marked.toggle(Key.of("/key"));
         patient.accept(List.of(new WatchUpdate.Changed(keys.put("/key", "1"))));
-        patient.tell();
+        patient.publish();
         assertThat(patient.unseenProperty().get()).isEmpty();
         kit.clock().advance(WatchedKeysViewModel.PAUSE);
-        patient.tell();
+        patient.publish();
         assertThat(patient.unseenProperty().get()).hasSize(1);
     }
 
     @Test
     void limitsReportedChanges() {
         marked.toggle(Key.of("/many"));
-        accept(IntStream.rangeClosed(0, EventRing.MOST)
+        accept(IntStream.rangeClosed(0, EventRing.MAX_EVENTS)
                 .mapToObj(number -> keys.put("/many/" + number, ""))
                 .toArray(Event[]::new));
-        assertThat(reported()).hasSize(EventRing.MOST).doesNotContain("CREATED /many/0");
+        assertThat(reported()).hasSize(EventRing.MAX_EVENTS).doesNotContain("CREATED /many/0");
     }
 }

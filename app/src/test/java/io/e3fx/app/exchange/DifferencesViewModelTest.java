@@ -28,9 +28,9 @@ class DifferencesViewModelTest {
     private final DifferencesViewModel model =
             new DifferencesViewModel(new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
 
-    private void look() {
+    private void runComparison() {
         Planner planner = new Planner(here, OperationLimits.defaults(), kit.clock());
-        model.look(() -> planner.compareDirectory(
+        model.compare(() -> planner.compareDirectory(
                 there, Transfer.Kind.TAKE_OVER, new Transfer.Route(Key.ROOT, Key.ROOT), Planner.Scope.BOTH));
     }
 
@@ -40,27 +40,27 @@ class DifferencesViewModelTest {
         there.put("/same", "1");
         here.put("/same", "1");
         here.put("/mine", "1");
-        look();
+        runComparison();
         State.Found found = (State.Found) model.stateProperty().get();
         assertThat(found.rows())
                 .extracting(row -> row.difference().kind())
                 .containsExactly(Kind.NEW, Kind.ONLY_HERE, Kind.SAME);
         assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key");
         assertThat(model.plan().orElseThrow().deletes()).isEmpty();
-        model.chooseAll(true);
+        model.selectAll(true);
         assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key, delete 1 key");
         assertThat(model.plan().orElseThrow().tally())
                 .isEqualTo(model.selectedProperty().get());
         assertThat(model.plan().orElseThrow().deletes()).hasSize(1);
-        model.chooseAll(false);
+        model.selectAll(false);
         assertThat(model.plan()).isEmpty();
     }
 
     @Test
     void forgetDiscardsDifferences() {
         there.put("/new", "1");
-        look();
-        model.forget();
+        runComparison();
+        model.reset();
         assertThat(model.plan()).isEmpty();
         assertThat(model.stateProperty().get()).isInstanceOf(State.Nothing.class);
     }

@@ -122,8 +122,8 @@ class ExportViewModelTest {
     }
 
     @Test
-    void thereIsNoLimitAndProgressIsReported() throws Exception {
-        int count = FileLimits.MOST_KEYS + 2000;
+    void exportsWithoutKeyLimitAndReportsProgress() throws Exception {
+        int count = FileLimits.MAX_KEYS + 2000;
         keys.putMany(count, i -> "/app/a/" + i, "");
         List<State> states = new ArrayList<>();
         model.stateProperty().subscribe(state -> states.add(state));
@@ -138,7 +138,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void keysThatASecondMemberSendsAgainAreWrittenOnce() {
+    void writesKeysOnceAfterFailover() {
         keys.use(ApiVersion.V2);
         keys.put("/app/a", "1");
         KeyAccess listingTwice = new UnsupportedKeys() {
@@ -163,6 +163,6 @@ class ExportViewModelTest {
     @Test
     void aMissingKeyIsReported() {
         model.read(List.of(Key.of("/none")));
-        assertThat(model.stateProperty().get()).isInstanceOf(State.Unread.class);
+        assertThat(model.stateProperty().get()).isInstanceOf(State.ReadFailed.class);
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.app.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import org.junit.jupiter.api.Test;
 
 class FileFaultTextsTest {

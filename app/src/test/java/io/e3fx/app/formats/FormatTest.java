@@ -110,12 +110,12 @@ class FormatTest {
 
     @ParameterizedTest
     @FieldSource("ORDINARY")
-    void ordinaryValuesAreToldWithoutAnErrorAndKeepWhatTheySay(Format format, String value) {
+    void detectsTypicalValuesAndPreservesTheirMeaning(Format format, String value) {
         assertThat(Format.of(value)).isEqualTo(format);
         assertThat(Formats.check(format, value)).isNotInstanceOf(FormatCheck.Invalid.class);
         for (Reformatted result : List.of(Formats.pretty(format, value), Formats.minify(format, value))) {
             if (!Formats.hasRules(format)) {
-                assertThat(result).isEqualTo(new Reformatted.Refused(FormatCheck.Reason.NO_RULES));
+                assertThat(result).isEqualTo(new Reformatted.Rejected(FormatCheck.Reason.NO_RULES));
                 continue;
             }
             assertThat(result).isInstanceOf(Reformatted.Done.class);
@@ -139,7 +139,7 @@ class FormatTest {
     }
 
     @Test
-    void aBlockTextWithoutALineEndGetsNone() {
+    void addsNoFinalNewlineToBlockScalar() {
         String value = "user: me\npassword: |\n  s3cret";
         assertThat(Format.of(value)).isEqualTo(Format.YAML);
         assertThat(Formats.pretty(Format.YAML, value))
@@ -150,16 +150,16 @@ class FormatTest {
 
     @ParameterizedTest
     @CsvSource({"22:22", "08:30:00", "2024-01-01 10:00:00", "'1,000'"})
-    void whatOnlySomeReadersOfYamlTakeForANumberIsNotQuoted(String text) {
+    void doesNotQuoteAmbiguousYamlNumbers(String text) {
         assertThat(Formats.minify(Format.YAML, "a: 1\nb: " + text))
-                .isEqualTo(new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE));
+                .isEqualTo(new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE));
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {"JSON | {\"a\": }", "JSON | [{\"a\": 1, \"b\" 2}]", "XML  | <?xml version=\"1.0\"?><a><b></a>"})
-    void whatIsBrokenBeyondDoubtIsToldSo(Format format, String value) {
+    void detectsFormatOfClearlyInvalidValue(Format format, String value) {
         assertThat(Format.of(value)).isEqualTo(format);
         assertThat(Formats.check(format, value)).isInstanceOf(FormatCheck.Invalid.class);
     }
@@ -178,8 +178,8 @@ class FormatTest {
                 "YAML | {a: 1}                | YAML",
                 "YAML | 'A=1\nB=2'            | SETTINGS"
             })
-    void aValueThatBreaksWhileItIsEditedIsStillOfItsFormat(Format before, String value, Format told) {
-        assertThat(Format.of(value, before)).isEqualTo(told);
+    void keepsFormatWhenEditMakesValueInvalid(Format before, String value, Format expected) {
+        assertThat(Format.of(value, before)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -196,7 +196,7 @@ class FormatTest {
                 "off              | {\"a\": 1         |",
                 "'A=1\nB=2'       | 'A=1\nB'          |"
             })
-    void breakingAValidValueIsWarnedOf(String before, String value, Format broken) {
+    void warnsWhenValidValueBecomesInvalid(String before, String value, Format broken) {
         assertThat(ValueWarning.of(Bytes.of(before), Bytes.of(value))).satisfies(warning -> {
             if (broken == null) {
                 assertThat(warning).isEmpty();

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FormatsTest {
 
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Test
-    void jsonIsLaidOutWithoutTouchingTextsAndNumbers() {
+    void formatsJsonPreservingStringsAndNumbers() {
         String value = "{\"a\":1.0e+400,\"b\":[true,{},[ ]],\"c\":\"\\u00e9 {,:}\",\"a\":2}";
         String pretty = "{\n  \"a\": 1.0e+400,\n  \"b\": [\n    true,\n    {},\n    []\n  ],\n"
                 + "  \"c\": \"\\u00e9 {,:}\",\n  \"a\": 2\n}";
@@ -30,12 +30,12 @@ class FormatsTest {
     }
 
     @Test
-    void yamlIsLaidOutWithItsRemarksAndQuotes() {
+    void formatsYamlPreservingCommentsAndQuotes() {
         String value = "# top\na:   1 # one\nb:\n    - 'x'\n    - {c:   d}\nt: |\n     two\n     lines\n";
         assertThat(done(Formats.pretty(Format.YAML, value)))
                 .contains("# top", "a: 1 # one", "'x'", "t: |\n  two\n  lines");
         assertThat(Formats.minify(Format.YAML, value))
-                .isEqualTo(new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE));
+                .isEqualTo(new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE));
         assertThat(done(Formats.minify(Format.YAML, value.replaceAll("#.*", "")))
                         .strip())
                 .isEqualTo("{a: 1, b: ['x', {c: d}], t: \"two\\nlines\\n\"}");
@@ -43,13 +43,13 @@ class FormatsTest {
 
     /** The YAML parser fails on this input when it reads comments. */
     @Test
-    void yamlWithCommentsInOddPlacesIsLeftAsItIs() {
+    void doesNotFormatYamlWithUnusuallyPlacedComments() {
         assertThat(Formats.pretty(Format.YAML, "a:\n  ? # odd\n    b\n  : c\n"))
-                .isEqualTo(new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE));
+                .isEqualTo(new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE));
     }
 
     @Test
-    void xmlIsLaidOutWithoutTouchingTexts() {
+    void formatsXmlPreservingText() {
         String value = "<?xml version=\"1.0\"?><a x='>'><!-- r --><b> kept </b><c/>"
                 + "<d>one <i>two</i> three</d><e>  </e></a>";
         String pretty = "<?xml version=\"1.0\"?>\n<a x='>'>\n  <!-- r -->\n  <b> kept </b>\n  <c/>\n"
@@ -70,7 +70,7 @@ class FormatsTest {
         "YAML, 'a: 1\nb: x\u001by', 2, 5",
         "XML, '<a>\n<b></a>', 2, 6"
     })
-    void theFirstErrorHasItsLineAndColumn(Format format, String value, int line, int column) {
+    void reportsLineAndColumnOfFirstError(Format format, String value, int line, int column) {
         assertThat(Formats.check(format, value)).isInstanceOfSatisfying(FormatCheck.Invalid.class, error -> {
             assertThat(error.message()).isNotBlank();
             assertThat(List.of(error.line(), error.column()))
@@ -82,7 +82,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @EnumSource(Format.class)
-    void nothingHostileTakesLongOrThrows(Format format) {
+    void hostileInputNeitherHangsNorThrows(Format format) {
         for (String value : List.of(
                 "[".repeat(200_000),
                 "{\"a\":".repeat(100_000),
@@ -102,12 +102,12 @@ class FormatsTest {
             Formats.tokens(format, value);
             assertThat(Duration.ofNanos(System.nanoTime() - start))
                     .as("%s of %.20s", format, value)
-                    .isLessThan(SOON);
+                    .isLessThan(TIMEOUT);
         }
     }
 
     @Test
-    void aBillionLaughsAreNotUnfolded() {
+    void doesNotExpandBillionLaughs() {
         StringBuilder yaml = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x]\n");
         StringBuilder xml = new StringBuilder("<!DOCTYPE l [<!ENTITY a0 \"x\">");
         for (int level = 1; level < 12; level++) {
@@ -123,20 +123,20 @@ class FormatsTest {
     }
 
     @Test
-    void anEntityOfAFileIsNotFetched() {
+    void doesNotResolveExternalEntity() {
         String value = "<!DOCTYPE a [<!ENTITY f SYSTEM \"file:///etc/passwd\">]><a>&f;</a>";
         assertThat(Formats.check(Format.XML, value)).isEqualTo(new FormatCheck.Valid());
     }
 
     @Test
-    void aValueThatIsTooLongIsNotLookedAt() {
-        assertThat(Formats.check(Format.JSON, " ".repeat(Formats.MOST_CHARACTERS + 1)))
+    void skipsOversizedValue() {
+        assertThat(Formats.check(Format.JSON, " ".repeat(Formats.MAX_CHARACTERS + 1)))
                 .isEqualTo(new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE));
     }
 
     @Test
     void depthIsBounded() {
-        String value = "[".repeat(Formats.DEEPEST) + "]".repeat(Formats.DEEPEST);
+        String value = "[".repeat(Formats.MAX_DEPTH) + "]".repeat(Formats.MAX_DEPTH);
         assertThat(Formats.check(Format.JSON, value)).isEqualTo(new FormatCheck.Valid());
         assertThat(Formats.check(Format.JSON, "[" + value + "]")).isInstanceOf(FormatCheck.Invalid.class);
         assertThat(Formats.check(Format.YAML, "[" + value + "]"))
@@ -145,7 +145,7 @@ class FormatsTest {
 
     @ParameterizedTest
     @EnumSource(Format.class)
-    void colouredPartsAreInOrderAndWithinTheText(Format format) {
+    void tokensAreOrderedAndInBounds(Format format) {
         String value =
                 "# r\n[t]\na = \"x\" # y\nb: |\n  text\n  more\nc: 'd'\n<e f='g'>&amp;</e>\n{\"h\": -1.5, \"i\": null}\n";
         int end = 0;
@@ -158,7 +158,7 @@ class FormatsTest {
     }
 
     @Test
-    void theKindsOfPartsAreTold() {
+    void classifiesTokens() {
         assertThat(parts(Format.JSON, "{\"a\": \"b\", \"c\": -1.5, \"d\": null}"))
                 .contains("NAME \"a\"", "STRING \"b\"", "NUMBER -1.5", "WORD null", "SIGN {");
         assertThat(parts(Format.YAML, "# r\na: 1 # s\nb:\n  - 'c'\nt: |\n  x: 1\nd: true"))
@@ -179,7 +179,7 @@ class FormatsTest {
     }
 
     @Test
-    void aReplacementCharacterIsWarnedOf() {
+    void warnsOfReplacementCharacter() {
         assertThat(ValueWarning.of(Bytes.of(""), Bytes.of("plain"))).isEmpty();
         assertThat(ValueWarning.of(Bytes.of(""), Bytes.of("a\uFFFDb\uFFFD"))).contains(new ValueWarning.LostBytes(2));
     }

@@ -11,7 +11,7 @@ class ValueSizeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a\n", "a\nb", "\n\n", "\u00e4\u20ac\ud83d\ude00"})
-    void bytesAndLinesAreThoseOfTheStoredValue(String value) {
+    void countsBytesAndLinesOfStoredValue(String value) {
         ValueSize size = ValueSize.of(Bytes.of(value));
         assertThat(size.byteCount()).isEqualTo(value.getBytes(StandardCharsets.UTF_8).length);
         assertThat(size.lineCount()).isEqualTo((int) value.lines().count());

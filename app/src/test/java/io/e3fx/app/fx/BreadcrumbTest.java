@@ -23,7 +23,7 @@ class BreadcrumbTest {
     private final List<Key> opened = new CopyOnWriteArrayList<>();
 
     @Test
-    void aLinkOpensItsDirectoryFromTheKeyboardAndThePathStays(FxRobot robot) {
+    void linkOpensDirectoryByKeyboardWithoutChangingPath(FxRobot robot) {
         robot.interact(() -> {
             Breadcrumb bar = show("/my_app/db/url");
             assertThat(drawn(bar)).containsExactly("/", "my_app", "db", "url");

@@ -23,7 +23,7 @@ class FxBatchTest {
     private final List<List<Integer>> read = new ArrayList<>();
 
     @Test
-    void allThatHasComeIsHandedOverAtOnceAndInOrder() throws InterruptedException {
+    void deliversPendingItemsInOneOrderedBatch() throws InterruptedException {
         FxBatch<Integer> batch = new FxBatch<>(mailbox, read::add);
         batch.add(1);
         batch.add(2);
@@ -34,8 +34,8 @@ class FxBatchTest {
     }
 
     @Test
-    void aCalmOneHandsOverTheFirstAtOnceAndTheNextAfterAWhile() throws InterruptedException {
-        FxBatch<Integer> batch = FxBatch.calm(mailbox, read::add);
+    void throttlingDeliversFirstBatchImmediatelyAndDelaysNext() throws InterruptedException {
+        FxBatch<Integer> batch = FxBatch.throttled(mailbox, read::add);
         batch.add(1);
         pulse();
         batch.add(2);
@@ -48,10 +48,10 @@ class FxBatchTest {
     }
 
     @Test
-    void whoFillsItWaitsWhileItIsFull() throws InterruptedException {
+    void addBlocksWhileFull() throws InterruptedException {
         FxBatch<Integer> batch = new FxBatch<>(mailbox, read::add);
         Thread filler = clock.start("filler", () -> {
-            for (int i = 0; i <= FxBatch.MOST_WAITING; i++) {
+            for (int i = 0; i <= FxBatch.MAX_PENDING; i++) {
                 batch.add(i);
             }
         });
@@ -59,7 +59,7 @@ class FxBatchTest {
         pulse();
         filler.join();
         pulse();
-        assertThat(read).extracting(List::size).containsExactly(FxBatch.MOST_WAITING, 1);
+        assertThat(read).extracting(List::size).containsExactly(FxBatch.MAX_PENDING, 1);
     }
 
     private void pulse() throws InterruptedException {

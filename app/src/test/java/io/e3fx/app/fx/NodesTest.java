@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class NodesTest {
 
     @Test
-    void aHiddenPartComesToItsPlaceWhenItIsFirstShownAndStays() {
+    void insertsHiddenPartWhenFirstShownAndKeepsIt() {
         Region first = new Region();
         Region second = new Region();
         Region third = new Region();

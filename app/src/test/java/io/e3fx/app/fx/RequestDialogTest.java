@@ -27,7 +27,7 @@ class RequestDialogTest {
                 @Override
                 protected void send() {}
             };
-            dialog.content().getChildren().add(RequestDialog.sentence("A long paragraph. ".repeat(20)));
+            dialog.content().getChildren().add(RequestDialog.message("A long paragraph. ".repeat(20)));
             try {
                 dialog.show();
                 assertThat(centre(dialog.content().getScene().getWindow())).isCloseTo(centre(owner), within(20.0));

@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Test;
 
 class TextsTest {
 
-    private static final Pattern PLACE = Pattern.compile("\\{\\d+");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+");
 
     @Test
-    void aNumberLooksTheSameAloneAndInASentence() {
+    void formatsNumbersAlikeInsideAndOutsideMessages() {
         assertThat(Texts.load().get("members.etcdIndex", 5029))
                 .isEqualTo(Texts.load().get("members.etcdIndex", Texts.number(5029)));
     }
 
     @Test
-    void aVariantHasWordsOfItsOwnWhereThereAreSuch() {
+    void variantOverridesOnlyTextsItDefines() {
         Texts variant = Texts.load().variant("v3");
 
         assertThat(variant.get("status.etcdIndex", 5)).isEqualTo("Revision 5");
@@ -34,7 +34,7 @@ class TextsTest {
     }
 
     @Test
-    void chineseHasTheSameTextsWithTheSamePlaces() throws IOException {
+    void chineseBundleHasSameKeysAndPlaceholders() throws IOException {
         Properties english = read("messages.properties");
         Properties chinese = read("messages_zh_Hans.properties");
 
@@ -42,17 +42,17 @@ class TextsTest {
         assertThat(english.stringPropertyNames()).allSatisfy(name -> {
             String text = english.getProperty(name);
             String translated = chinese.getProperty(name);
-            assertThat(places(translated)).isEqualTo(places(text));
+            assertThat(placeholders(translated)).isEqualTo(placeholders(text));
             assertThat(translated.isBlank()).isEqualTo(text.isBlank());
-            if (!places(text).isEmpty()) {
+            if (!placeholders(text).isEmpty()) {
                 assertThat(new MessageFormat(translated).getFormatsByArgumentIndex())
                         .hasSameSizeAs(new MessageFormat(text).getFormatsByArgumentIndex());
             }
         });
     }
 
-    private static Set<String> places(String text) {
-        return PLACE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+    private static Set<String> placeholders(String text) {
+        return PLACEHOLDER.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
     }
 
     private static Properties read(String name) throws IOException {

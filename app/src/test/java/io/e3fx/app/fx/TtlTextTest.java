@@ -22,18 +22,18 @@ class TtlTextTest {
         "' 2d ', 172800",
         "999999999, 999999999"
     })
-    void timesAreReadAsPeopleTypeThem(String typed, long seconds) {
+    void parsesCommonFormats(String typed, long seconds) {
         assertThat(TtlText.parse(typed)).contains(Duration.ofSeconds(seconds));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-1", "1.5", "x", "5 weeks", "1000000000", "99999999 d", "5 5x"})
-    void anythingElseIsNoTime(String typed) {
+    void rejectsInvalidInput(String typed) {
         assertThat(TtlText.parse(typed)).isEmpty();
     }
 
     @Test
-    void whatDurationsSayIsReadAgain() {
+    void parsesFormattedDurations() {
         Duration time = Duration.ofSeconds(3725);
         assertThat(TtlText.parse(Durations.text(time))).contains(Duration.ofMinutes(62));
     }

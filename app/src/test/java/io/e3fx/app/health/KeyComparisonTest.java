@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberReads.Replica;
-import io.e3fx.app.session.MemberView;
+import io.e3fx.app.session.ObservedMember;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.EtcdException.Reason;
@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 
 class KeyComparisonTest {
 
-    private static final List<MemberView> MEMBERS = List.of(
-            FakeMaintenance.member(1, MemberView.Standing.LEADER),
-            FakeMaintenance.member(2, MemberView.Standing.FOLLOWER));
+    private static final List<ObservedMember> MEMBERS = List.of(
+            FakeMaintenance.member(1, ObservedMember.ObservedState.LEADER),
+            FakeMaintenance.member(2, ObservedMember.ObservedState.FOLLOWER));
 
     @Test
     void aMemberThatMissedAWriteOrADeleteIsStale() throws InterruptedException {
@@ -46,7 +46,7 @@ class KeyComparisonTest {
     }
 
     @Test
-    void differentValuesAtOneRevisionHaveDiverged() throws InterruptedException {
+    void reportsDifferentValuesAtSameRevisionAsDiverged() throws InterruptedException {
         assertThat(verdicts(List.of(has("a", 5, 5), has("b", 5, 5)))).containsOnly(DIVERGED);
     }
 

@@ -1,20 +1,20 @@
 package io.e3fx.app.health;
 
-import static io.e3fx.app.session.MemberView.Standing.DOWN;
-import static io.e3fx.app.session.MemberView.Standing.FOLLOWER;
-import static io.e3fx.app.session.MemberView.Standing.LEADER;
-import static io.e3fx.app.session.MemberView.Standing.LEADERLESS;
+import static io.e3fx.app.session.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.app.session.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.app.session.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.app.session.ObservedMember.ObservedState.LEADERLESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.health.Finding.Check;
 import io.e3fx.app.health.Finding.Severity;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.FakeMaintenance;
 import io.e3fx.app.session.MemberFacts;
 import io.e3fx.app.session.MemberRoute;
-import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.app.session.Validity;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Maintenance.Alarm;
@@ -42,7 +42,7 @@ class ObservationsTest {
     private long term = 2;
 
     @Test
-    void anElectionIsNotALostQuorumUntilItLasts() {
+    void reportsLostQuorumOnlyAfterProlongedElection() {
         assertThat(poll(member("a", LEADERLESS, 9))).containsExactly(new Finding.Unchecked(Check.LEADER, List.of()));
         now = now.plusSeconds(4);
 
@@ -52,7 +52,7 @@ class ObservationsTest {
     }
 
     @Test
-    void membersThatOnlyThisComputerCannotReachAreNotALostQuorum() {
+    void locallyUnreachableMembersDoNotImplyLostQuorum() {
         poll(member("a", FOLLOWER, 9), member("b", DOWN, 0), member("c", DOWN, 0));
         now = now.plusSeconds(60);
 
@@ -61,7 +61,7 @@ class ObservationsTest {
     }
 
     @Test
-    void aFillingDatabaseIsOneFindingAtATime() {
+    void reportsOneQuotaFindingAtATime() {
         bytes = 800;
         assertThat(poll(member("a", LEADER, 9)))
                 .containsExactly(new Finding.NearQuota("a", 800, 100, 1000, Severity.WARNING));
@@ -74,8 +74,8 @@ class ObservationsTest {
     }
 
     @Test
-    void theAlarmsOfAnIsolatedMemberAreOutOfDate() {
-        MemberView leader = member("a", LEADER, 9);
+    void ignoresAlarmsOfIsolatedMember() {
+        ObservedMember leader = member("a", LEADER, 9);
         alarms = List.of(new Alarm("id-b", Alarm.Kind.CORRUPT));
 
         assertThat(poll(leader, member("b", LEADERLESS, 9))).containsExactly(new Finding.Isolated(List.of("b")));
@@ -108,7 +108,7 @@ class ObservationsTest {
     }
 
     @Test
-    void certificatesAreJudgedByTheirLifetime() {
+    void scalesExpiryWarningsToCertificateLifetime() {
         server = Optional.of(validity(365, 29));
         client = Optional.of(validity(365, -1));
         assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
@@ -123,7 +123,7 @@ class ObservationsTest {
     }
 
     @Test
-    void whatCouldNotBeCheckedIsReported() {
+    void reportsSkippedChecks() {
         assertThat(poll()).containsExactly(new Finding.Unchecked(Check.MEMBERS, List.of()));
         assertThat(poll(FakeMaintenance.member(1, LEADER)))
                 .containsExactly(new Finding.Unchecked(Check.STATUS, List.of("etcd1")));
@@ -139,13 +139,13 @@ class ObservationsTest {
     @ParameterizedTest
     @EnumSource(MemberRoute.Kind.class)
     void anUnreachableMemberIsAWarningOnlyIfItMayBeDown(MemberRoute.Kind route) {
-        MemberView leader = member("a", LEADER, 10);
+        ObservedMember leader = member("a", LEADER, 10);
         List<String> advertised = List.of("http://localhost:2379");
 
-        assertThat(poll(leader, routed(Standing.UNREACHABLE, route, MemberRoute.Report.CONNECTED)))
+        assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.CONNECTED)))
                 .containsExactly(new Finding.Unreachable(List.of("b"), route, advertised, true))
                 .allMatch(finding -> finding.severity() == Finding.Severity.UNCHECKED);
-        assertThat(poll(leader, routed(Standing.UNREACHABLE, route, MemberRoute.Report.NONE)))
+        assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.NONE)))
                 .extracting(Finding::severity)
                 .containsExactly(Finding.Severity.WARNING);
     }
@@ -159,33 +159,33 @@ class ObservationsTest {
 
     @Test
     void warnsOfAMemberThatStopsRespondingWhileItsPeersStayConnected() {
-        MemberView leader = member("a", LEADER, 10);
+        ObservedMember leader = member("a", LEADER, 10);
         Optional<URI> known = Optional.of(URI.create("http://localhost:2379"));
 
         assertThat(poll(
                         leader,
-                        routed(Standing.UNREACHABLE, MemberRoute.Kind.ADVERTISED, MemberRoute.Report.CONNECTED, known)))
+                        routed(ObservedState.UNREACHABLE, MemberRoute.Kind.ADVERTISED, MemberRoute.Report.CONNECTED, known)))
                 .containsExactly(new Finding.Unresponsive(List.of("b")));
         assertThat(poll(
                         leader,
-                        routed(Standing.UNREACHABLE, MemberRoute.Kind.ENTERED, MemberRoute.Report.CONNECTED, known)))
+                        routed(ObservedState.UNREACHABLE, MemberRoute.Kind.ENTERED, MemberRoute.Report.CONNECTED, known)))
                 .extracting(Finding::severity)
                 .containsExactly(Finding.Severity.WARNING);
     }
 
-    private MemberView routed(Standing standing, MemberRoute.Kind route, MemberRoute.Report report) {
+    private ObservedMember routed(ObservedState observedState, MemberRoute.Kind route, MemberRoute.Report report) {
         return routed(
-                standing, route, report, member("b", standing, 10).clientUrl().filter(_ -> standing.isUp()));
+                observedState, route, report, member("b", observedState, 10).clientUrl().filter(_ -> observedState.isUp()));
     }
 
-    private MemberView routed(
-            Standing standing, MemberRoute.Kind route, MemberRoute.Report report, Optional<URI> address) {
-        MemberView b = member("b", standing, 10);
-        return new MemberView(
+    private ObservedMember routed(
+            ObservedState observedState, MemberRoute.Kind route, MemberRoute.Report report, Optional<URI> address) {
+        ObservedMember b = member("b", observedState, 10);
+        return new ObservedMember(
                 b.id(),
                 b.name(),
                 address,
-                standing,
+                observedState,
                 b.raftTerm(),
                 b.raftIndex(),
                 b.etcdIndex(),
@@ -197,12 +197,12 @@ class ObservationsTest {
     }
 
     /** Also checks that each finding has a title and a remedy. */
-    private List<Finding> poll(MemberView... members) {
+    private List<Finding> poll(ObservedMember... members) {
         now = now.plusSeconds(1);
-        ClusterView cluster = new ClusterView(List.of(members), Optional.empty());
+        ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());
         history = history.after(cluster, now);
         var facts =
-                Stream.of(members).collect(Collectors.toMap(MemberView::id, _ -> new MemberFacts(quotaBytes, server)));
+                Stream.of(members).collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
         List<Finding> findings = new Observations(cluster, history, facts, client, false, now).findings();
         for (Finding finding : findings) {
             FindingText text = FindingText.of(finding, now, Texts.load());
@@ -216,12 +216,12 @@ class ObservationsTest {
         return new Validity(notAfter.minus(Duration.ofDays(lifetimeDays)), notAfter);
     }
 
-    private MemberView member(String name, Standing standing, long raftIndex) {
-        return new MemberView(
+    private ObservedMember member(String name, ObservedState observedState, long raftIndex) {
+        return new ObservedMember(
                 "id-" + name,
                 name,
                 Optional.of(URI.create("https://" + name + ":2379")),
-                standing,
+                observedState,
                 OptionalLong.of(term),
                 OptionalLong.of(raftIndex),
                 OptionalLong.empty(),
@@ -229,6 +229,6 @@ class ObservationsTest {
                 Optional.empty(),
                 false,
                 Optional.of(new Maintenance.Status("3.5.30", bytes, 100, OptionalLong.empty(), false, alarms))
-                        .filter(_ -> standing.isUp()));
+                        .filter(_ -> observedState.isUp()));
     }
 }

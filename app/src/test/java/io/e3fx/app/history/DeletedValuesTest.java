@@ -27,7 +27,7 @@ class DeletedValuesTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
-    void eachKeyIsReadAtTheRevisionBeforeItsDeletion() throws Exception {
+    void readsEachKeyAtRevisionBeforeItsDeletion() throws Exception {
         keys.putAll(Map.of("/a", "a1", "/b", "b1"));
         keys.delete("/a");
         keys.put("/b", "b2");
@@ -53,7 +53,7 @@ class DeletedValuesTest {
     }
 
     @Test
-    void aCompactionOrAMissingKeyYieldsNoValues() throws Exception {
+    void returnsNoValuesAfterCompactionOrMissingKey() throws Exception {
         keys.putAll(Map.of("/a", "1", "/b", "1"));
         keys.delete("/a");
         keys.delete("/b");

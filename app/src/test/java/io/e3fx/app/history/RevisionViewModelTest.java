@@ -46,7 +46,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void theSelectionAndOpenDirectoriesSurviveARevisionThatLacksThem() {
+    void keepsSelectionAndExpansionAcrossRevisionWithoutThoseKeys() {
         open(0);
         assertThat(model.stateProperty().get().revision()).isEqualTo(4);
         assertThat(value()).isEqualTo("third");
@@ -59,7 +59,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void aCollapsedDirectoryIsNotReadAgain() {
+    void doesNotReloadCollapsedDirectory() {
         open(4);
         tree().close(DIRECTORY);
         open(2);
@@ -68,7 +68,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void onlyTheLastOfSeveralStepsIsRead() {
+    void readsOnlyLastRevisionWhenStepping() {
         open(4);
         keys.traffic().takeRequests();
         model.step(-1);
@@ -77,7 +77,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void anUnavailableRevisionNamesTheNearestAvailableOne() {
+    void suggestsNearestAvailableRevision() {
         keys.cluster().compact(3);
         open(2);
         assertThat(model.stateProperty().get()).isEqualTo(new State.Compacted(2, 3));
@@ -86,7 +86,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void aCompactionIsReportedWhenADirectoryIsOpened() {
+    void reportsCompactionWhenOpeningDirectory() {
         open(2);
         keys.cluster().compact(4);
         tree().open(Key.of("/e"));
@@ -95,7 +95,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void aCompactionIsReportedWhenAValueIsRead() {
+    void reportsCompactionWhenReadingValue() {
         open(2);
         tree().select(Optional.empty());
         keys.cluster().compact(3);
@@ -107,13 +107,13 @@ class RevisionViewModelTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1234567", " 1,234,567 ", "1.234.567", "1\u202f234\u202f567"})
-    void aRevisionMayBeTypedAsItIsDisplayed(String typed) {
+    void parsesRevisionWithDigitGrouping(String typed) {
         assertThat(RevisionViewModel.parse(typed)).hasValue(1_234_567);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-3", "1.5", "1.50", "abc", "99999999999999999999"})
-    void rejectsOtherText(String typed) {
+    void rejectsMalformedRevision(String typed) {
         assertThat(RevisionViewModel.parse(typed)).isEmpty();
     }
 

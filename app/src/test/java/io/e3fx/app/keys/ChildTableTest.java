@@ -49,7 +49,7 @@ class ChildTableTest {
     }
 
     @Test
-    void theRowThatIsChosenByKeyIsOpenedByEnter(FxRobot robot) {
+    void enterOpensRowSelectedByKeyboard(FxRobot robot) {
         robot.push(KeyCode.DOWN).push(KeyCode.DOWN).push(KeyCode.ENTER);
         robot.push(KeyCode.END).push(KeyCode.ENTER);
         robot.push(KeyCode.PAGE_UP).push(KeyCode.HOME).push(KeyCode.ENTER);
@@ -57,20 +57,20 @@ class ChildTableTest {
     }
 
     @Test
-    void aDoubleClickOpens(FxRobot robot) {
+    void doubleClickOpensRow(FxRobot robot) {
         robot.doubleClickOn("k002");
         assertThat(opened).containsExactly("/d/k002");
     }
 
     @Test
-    void aDoubleClickOnTheScrollBarOpensNothing(FxRobot robot) {
+    void doubleClickOnScrollBarOpensNothing(FxRobot robot) {
         robot.doubleClickOn((Node) table.queryAccessibleAttribute(AccessibleAttribute.VERTICAL_SCROLLBAR));
         assertThat(opened).isEmpty();
-        assertThat(table.cells()).noneMatch(ChildRow::isChosen);
+        assertThat(table.cells()).noneMatch(ChildRow::isSelected);
     }
 
     @Test
-    void aRowSaysWhatItShows(FxRobot robot) {
+    void rowHasAccessibleText(FxRobot robot) {
         robot.push(KeyCode.DOWN).push(KeyCode.DOWN);
         ChildRow row = (ChildRow) table.queryAccessibleAttribute(AccessibleAttribute.FOCUS_ITEM);
         assertThat(row.getAccessibleText()).isEqualTo("Key k000, some text, expires in 2 min");
@@ -79,7 +79,7 @@ class ChildTableTest {
 
     /** Covers both a listed directory and one reported by a watch. */
     @Test
-    void aDirectoryWithoutARevisionShowsNone(FxRobot robot) {
+    void showsNoRevisionForV3Directory(FxRobot robot) {
         robot.interact(() -> table.show(Children.of(List.of(v3Directory("/d/a", 0), v3Directory("/d/b", 9)))));
         assertThat(table.cells().stream().flatMap(row -> row.lookupAll(".label").stream()))
                 .extracting(label -> ((Label) label).getText())
@@ -91,7 +91,7 @@ class ChildTableTest {
     }
 
     @Test
-    void whatIsChosenStaysWhenRowsComeAndGo(FxRobot robot) {
+    void keepsSelectionWhenRowsChange(FxRobot robot) {
         robot.push(KeyCode.DOWN).push(KeyCode.DOWN);
         robot.interact(() -> table.show(Children.of(List.of(TIMED))));
         robot.push(KeyCode.ENTER);

@@ -22,7 +22,7 @@ class ClipboardKeysTest {
     private static final TreeLine ROOT = line(TreeEntry.directory(Key.ROOT, 1), TreeLine.State.OPEN);
 
     @Test
-    void aDirectoryTakesWhatIsDroppedAndAKeyPassesItToTheDirectoryThatHoldsIt() {
+    void dropTargetsDirectoryOrParentOfKey() {
         ClipboardKeys held = new ClipboardKeys(List.of(Key.of("/a"), Key.of("/b")), TreeDrops.Kind.MOVE);
         assertThat(held.target(DIRECTORY)).contains(Key.of("/d"));
         assertThat(held.target(KEY)).contains(Key.of("/d"));
@@ -31,7 +31,7 @@ class ClipboardKeysTest {
     }
 
     @Test
-    void nothingGoesIntoItselfOrWhereItIsAlready() {
+    void rejectsDropIntoItselfOrCurrentParent() {
         assertThat(new ClipboardKeys(List.of(Key.of("/d")), TreeDrops.Kind.COPY).target(KEY))
                 .isEmpty();
         assertThat(new ClipboardKeys(List.of(Key.of("/a")), TreeDrops.Kind.MOVE).target(ROOT))
@@ -43,17 +43,17 @@ class ClipboardKeysTest {
     }
 
     @Test
-    void aDropHandsOverWhatWasDraggedOrTheFiles() {
-        List<String> told = new ArrayList<>();
+    void dropDeliversDraggedKeysOrFiles() {
+        List<String> calls = new ArrayList<>();
         TreeDrops drops = new TreeDrops() {
             @Override
             public void transfer(List<Key> keys, Key directory, Kind kind) {
-                told.add(kind + " " + keys + " " + directory);
+                calls.add(kind + " " + keys + " " + directory);
             }
 
             @Override
             public void files(List<Path> files, Key directory) {
-                told.add("FILES " + files + " " + directory);
+                calls.add("FILES " + files + " " + directory);
             }
 
             @Override
@@ -76,12 +76,12 @@ class ClipboardKeysTest {
             public void releaseFiles(boolean areUnused) {}
         };
         TreeDrag drag = new TreeDrag(null, drops, Scheduler.SYSTEM, _ -> KEY, _ -> {}, _ -> {});
-        drag.take(List.of(Key.of("/a")));
+        drag.setDragged(List.of(Key.of("/a")));
         assertThat(drag.drop(DIRECTORY, List.of(), TreeDrops.Kind.COPY)).isTrue();
         assertThat(drag.drop(KEY, List.of(new File("some.txt")), TreeDrops.Kind.COPY))
                 .isTrue();
         assertThat(drag.drop(KEY, List.of(), TreeDrops.Kind.COPY)).isFalse();
-        assertThat(told).containsExactly("COPY [/a] /d", "FILES [some.txt] /d");
+        assertThat(calls).containsExactly("COPY [/a] /d", "FILES [some.txt] /d");
     }
 
     private static TreeLine line(TreeEntry entry, TreeLine.State state) {

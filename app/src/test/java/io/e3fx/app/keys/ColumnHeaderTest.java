@@ -34,7 +34,7 @@ class ColumnHeaderTest {
 
     private static final String LONG = "a-name-that-is-rather-long-for-a-column.json";
 
-    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.styled());
+    private final ObjectProperty<ColumnWidths> columns = new SimpleObjectProperty<>(ColumnWidths.defaults());
     private ChildTable table;
     private ColumnHeader header;
 
@@ -58,7 +58,7 @@ class ColumnHeaderTest {
     }
 
     @Test
-    void anEdgeIsDraggedAndAllLinesFollow(FxRobot robot) {
+    void draggingHandleResizesColumnInAllRows(FxRobot robot) {
         double before = width(Column.NAME);
         drag(robot, Column.NAME, 60);
         assertThat(width(Column.NAME)).isCloseTo(before + 60, within(2.0));
@@ -76,39 +76,39 @@ class ColumnHeaderTest {
     }
 
     @Test
-    void aDoubleClickFitsTheColumnToItsContents(FxRobot robot) {
+    void doubleClickFitsColumnToContents(FxRobot robot) {
         robot.interact(() -> columns.set(new ColumnWidths(Map.of(Column.NAME, 60.0))));
         robot.doubleClickOn(grip(Column.NAME));
         WaitForAsyncUtils.waitForFxEvents();
         double fitted = width(Column.NAME);
-        assertThat(fitted).isEqualTo(table.cells().getFirst().fitting(Column.NAME));
+        assertThat(fitted).isEqualTo(table.cells().getFirst().contentWidth(Column.NAME));
         assertThat(fitted).isGreaterThan(60);
     }
 
     @Test
-    void theArrowKeysMoveAnEdgeAndEnterFits(FxRobot robot) {
+    void arrowKeysResizeColumnAndEnterFitsIt(FxRobot robot) {
         ColumnGrip grip = grip(Column.TTL);
         double before = width(Column.TTL);
         robot.interact(grip::requestFocus);
         robot.push(KeyCode.LEFT).push(KeyCode.LEFT).push(KeyCode.RIGHT);
         assertThat(width(Column.TTL)).isCloseTo(before + 10, within(1.5));
         robot.push(KeyCode.ENTER);
-        assertThat(width(Column.TTL)).isEqualTo(ColumnWidths.LEAST);
+        assertThat(width(Column.TTL)).isEqualTo(ColumnWidths.MIN_WIDTH);
         assertThat(grip.getAccessibleText()).isEqualTo("Width of the TTL column");
-        assertThat(grip.queryAccessibleAttribute(AccessibleAttribute.VALUE)).isEqualTo(ColumnWidths.LEAST);
+        assertThat(grip.queryAccessibleAttribute(AccessibleAttribute.VALUE)).isEqualTo(ColumnWidths.MIN_WIDTH);
     }
 
     @Test
-    void noColumnTakesTheRoomThatValuesNeedOrBecomesTooNarrow(FxRobot robot) {
+    void resizingRespectsMinimumWidths(FxRobot robot) {
         drag(robot, Column.NAME, 2_000);
         assertThat(names().value().getWidth())
                 .isGreaterThanOrEqualTo(Math.floor(names().value().minWidth(-1)));
         drag(robot, Column.NAME, -2_000);
-        assertThat(width(Column.NAME)).isBetween(ColumnWidths.LEAST, 80.0);
+        assertThat(width(Column.NAME)).isBetween(ColumnWidths.MIN_WIDTH, 80.0);
     }
 
     @Test
-    void allColumnsAreFittedAndPutBack(FxRobot robot) {
+    void fitsAndResetsAllColumns(FxRobot robot) {
         double before = width(Column.NAME);
         robot.interact(header::fit);
         WaitForAsyncUtils.waitForFxEvents();
@@ -119,10 +119,10 @@ class ColumnHeaderTest {
     }
 
     @Test
-    void widthsThatCanNotBeAreNotTaken() {
+    void dropsOrClampsInvalidWidths() {
         ColumnWidths odd = new ColumnWidths(Map.of(Column.NAME, Double.NaN, Column.TTL, -5.0));
-        assertThat(odd).isEqualTo(new ColumnWidths(Map.of(Column.TTL, ColumnWidths.LEAST)));
-        assertThat(odd.with(Column.TTL, 1e9).width(Column.TTL)).contains(ColumnWidths.MOST);
+        assertThat(odd).isEqualTo(new ColumnWidths(Map.of(Column.TTL, ColumnWidths.MIN_WIDTH)));
+        assertThat(odd.with(Column.TTL, 1e9).width(Column.TTL)).contains(ColumnWidths.MAX_WIDTH);
     }
 
     private void drag(FxRobot robot, Column column, double distance) {

@@ -31,7 +31,7 @@ class DragDepartureTest {
     }
 
     @Test
-    void staysAfterComingBack() {
+    void reenteringWindowCancelsDeparture() {
         departure.exited(BESIDE);
         departure.over(INSIDE);
         assertThat(leavesWithin(Duration.ofMinutes(1))).isFalse();

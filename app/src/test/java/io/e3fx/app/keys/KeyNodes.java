@@ -58,7 +58,7 @@ public final class KeyNodes {
 
     /** Formats a line ID for assertions. */
     static String text(LineId id) {
-        return id.key() + (id.isRemark() ? "//remark" : "");
+        return id.key() + (id.isPlaceholder() ? "//remark" : "");
     }
 
     public static Event set(KeyNode node) {

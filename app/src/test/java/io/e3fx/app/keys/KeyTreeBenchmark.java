@@ -50,7 +50,7 @@ class KeyTreeBenchmark {
 
     private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final FxMailbox mailbox = FxMailbox.onPulse();
-    private final MadeUp keys = new MadeUp();
+    private final GeneratedKeys keys = new GeneratedKeys();
     private final KeyTreeViewModel model =
             new KeyTreeViewModel(keys, new Background(executor, mailbox), Object::toString);
     private long lastIndex = 10_000_000;
@@ -63,7 +63,7 @@ class KeyTreeBenchmark {
         table = new DirectoryView(
                 model,
                 new NoActions(),
-                new SimpleObjectProperty<>(ColumnWidths.styled()),
+                new SimpleObjectProperty<>(ColumnWidths.defaults()),
                 Texts.load(),
                 Scheduler.SYSTEM);
         stage.setScene(new Scene(new HBox(view, table), 900, 800));
@@ -78,23 +78,23 @@ class KeyTreeBenchmark {
     }
 
     @Test
-    void aDirectoryOf100000Keys(FxRobot robot) throws Exception {
+    void directoryOf100000Keys(FxRobot robot) throws Exception {
         measure(robot, 100_000);
     }
 
     @Test
-    void aDirectoryOf1000000Keys(FxRobot robot) throws Exception {
+    void directoryOf1000000Keys(FxRobot robot) throws Exception {
         measure(robot, 1_000_000);
     }
 
     @Test
-    void aThousandOpenDirectoriesOf1000KeysEach(FxRobot robot) throws Exception {
+    void thousandOpenDirectoriesOf1000Keys(FxRobot robot) throws Exception {
         measure(robot, 1_000, 1_000);
     }
 
     /** Large v3 listings have no values. */
     @Test
-    void tenOpenDirectoriesOf10000KeysOfTheV3ApiEach(FxRobot robot) throws Exception {
+    void tenOpenV3DirectoriesOf10000Keys(FxRobot robot) throws Exception {
         keys.hasValues = false;
         measure(robot, 10, 10_000);
     }
@@ -106,7 +106,7 @@ class KeyTreeBenchmark {
         robot.interact(() -> model.open(Key.ROOT));
         await("the root", () -> model.linesProperty().get().size() == 1 + directories);
         StallMeter meter = StallMeter.start();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         for (int number = 0; number < directories; number += 10) {
             List<String> some = IntStream.range(number, number + 10)
                     .mapToObj(KeyTreeBenchmark::directory)
@@ -114,7 +114,7 @@ class KeyTreeBenchmark {
             robot.interact(() -> some.stream().map(Key::of).forEach(model::open));
         }
         await("all directories", () -> model.linesProperty().get().size() == lines);
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls loading = meter.stop();
         print("%,d directories of %,d keys, read in %.1f s".formatted(directories, count, seconds), loading);
         Stalls moving = moving(robot, "/");
@@ -137,10 +137,10 @@ class KeyTreeBenchmark {
         await("the root", () -> model.linesProperty().get().size() == 2);
         long before = StallMeter.usedBytes();
         StallMeter meter = StallMeter.start();
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         robot.interact(() -> model.open(Key.of("/big")));
         await("the directory", () -> model.linesProperty().get().size() == 2 + count);
-        double seconds = (System.nanoTime() - began) / 1e9;
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
         Stalls loading = meter.stop();
         print("%,d keys in one directory, read in %.1f s".formatted(count, seconds), loading);
         System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
@@ -159,7 +159,7 @@ class KeyTreeBenchmark {
         Stalls filtering = meter.stop();
         print("filtering it", filtering);
 
-        Stalls choosing = choosing(robot);
+        Stalls selecting = selecting(robot);
         meter = StallMeter.start();
         robot.interact(() -> table.show(Key.of("/big")));
         robot.interact(() -> table.table().requestFocus());
@@ -171,7 +171,7 @@ class KeyTreeBenchmark {
         Stalls tableStorm = meter.stop();
         print("the events again, with the table in sight", tableStorm);
         assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
-        assertGoal(moving, storm, filtering, choosing, tabling, tableStorm);
+        assertGoal(moving, storm, filtering, selecting, tabling, tableStorm);
     }
 
     private Stalls moving(FxRobot robot, String from) {
@@ -188,7 +188,7 @@ class KeyTreeBenchmark {
     }
 
     /** Selects as many keys as possible and immediately queries the selection, as the menu does. */
-    private Stalls choosing(FxRobot robot) {
+    private Stalls selecting(FxRobot robot) {
         StallMeter meter = StallMeter.start();
         robot.push(KeyCode.SHORTCUT, KeyCode.A);
         robot.interact(model::selectedKeys);
@@ -196,9 +196,9 @@ class KeyTreeBenchmark {
         robot.push(KeyCode.SHIFT, KeyCode.END);
         robot.interact(model::selectedKeys);
         robot.push(KeyCode.HOME);
-        Stalls choosing = meter.stop();
-        print("choosing all in it", choosing);
-        return choosing;
+        Stalls selecting = meter.stop();
+        print("choosing all in it", selecting);
+        return selecting;
     }
 
     private static void assertGoal(Stalls... measured) {
@@ -207,11 +207,11 @@ class KeyTreeBenchmark {
 
     /** Nine in ten events update a key; the rest create or delete one. */
     private void storm(String directory, int count) {
-        FxBatch<WatchUpdate> updates = FxBatch.calm(mailbox, model::accept);
-        long began = System.nanoTime();
+        FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, model::accept);
+        long startedAt = System.nanoTime();
         int events = (int) (STORM.toSeconds() * EVENTS_PER_SECOND);
         for (int number = 0; number < events; number++) {
-            LockSupport.parkNanos(began + number * 1_000_000_000L / EVENTS_PER_SECOND - System.nanoTime());
+            LockSupport.parkNanos(startedAt + number * 1_000_000_000L / EVENTS_PER_SECOND - System.nanoTime());
             long modRevision = ++lastIndex;
             int place = (int) (number * 7919L % count);
             updates.add(new WatchUpdate.Changed(
@@ -245,7 +245,7 @@ class KeyTreeBenchmark {
     }
 
     /** Generates one or more directories of {@code count} keys each. */
-    private static final class MadeUp extends UnsupportedKeys {
+    private static final class GeneratedKeys extends UnsupportedKeys {
         private volatile int count;
         private volatile int directories;
         private volatile boolean hasValues = true;

@@ -24,7 +24,7 @@ class KeyTreeTest {
             .loaded(Key.of("/d/e"), of(key("/d/e/y", "3", 7)), 10);
 
     @Test
-    void aNewKeyAppearsInItsLoadedDirectory() {
+    void addsNewKeyToLoadedDirectory() {
         KeyTree.Step step = loaded.apply(set(key("/d/new", "v", 11)));
         assertThat(names(step.tree(), "/d")).containsExactly("e", "new", "x");
         assertThat(step.directories()).isEqualTo(Set.of(Key.of("/d")));
@@ -32,7 +32,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void aKeyInADirectoryThatWasNeverLoadedChangesNothing() {
+    void ignoresKeyInUnloadedDirectory() {
         KeyTree some = KeyTree.empty().loaded(Key.ROOT, of(directory("/d", 4)), 10);
         KeyTree.Step step = some.apply(set(key("/d/new", "v", 11)));
         assertThat(step.directories()).isEmpty();
@@ -40,37 +40,37 @@ class KeyTreeTest {
     }
 
     @Test
-    void directoriesMadeOnTheWayAppear() {
+    void addsIntermediateDirectories() {
         KeyTree.Step step = loaded.apply(set(key("/n/m/k", "v", 11)));
         assertThat(step.tree().entry(Key.of("/n"))).get().returns(true, TreeEntry::isDirectory);
         assertThat(step.tree().directory(Key.of("/n"))).isEmpty();
     }
 
     @Test
-    void anEventThatTheListingHasSeenIsPassedOver() {
+    void ignoresEventAlreadyInListing() {
         KeyTree.Step step = loaded.apply(set(key("/a", "old", 9)));
-        assertThat(step.tree().entry(Key.of("/a")).orElseThrow().glance()).isEqualTo("1");
+        assertThat(step.tree().entry(Key.of("/a")).orElseThrow().valuePreview()).isEqualTo("1");
         assertThat(step.directories()).isEmpty();
     }
 
     @Test
-    void aListingFromAMemberThatLagsIsBroughtUpToDateByTheEventsSince() {
+    void replaysEventsOntoListingFromLaggingMember() {
         KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal(Action.DELETE, "/d/e", true, 12)))
                 .tree();
         KeyTree read = ahead.loaded(Key.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
         assertThat(names(read, "/d")).containsExactly("x");
-        assertThat(read.entry(Key.of("/d/x")).orElseThrow().glance()).isEqualTo("new");
+        assertThat(read.entry(Key.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
     }
 
     @Test
-    void removingADirectoryForgetsAllBelowIt() {
+    void removingDirectoryUnloadsDescendants() {
         KeyTree.Step step = loaded.apply(removal(Action.DELETE, "/d", true, 11));
         assertThat(names(step.tree(), "/")).containsExactly("a");
         assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
     }
 
     @Test
-    void expiryOfADirectoryTakesItsChildrenAlong() {
+    void directoryExpiryRemovesChildren() {
         KeyTree.Step step = loaded.apply(removal(Action.EXPIRE, "/d/e", true, 11));
         assertThat(names(step.tree(), "/d")).containsExactly("x");
         assertThat(step.tree().directory(Key.of("/d/e"))).isEmpty();
@@ -78,19 +78,19 @@ class KeyTreeTest {
     }
 
     @Test
-    void expiryOfAKeyRemovesItAlone() {
+    void keyExpiryRemovesOnlyThatKey() {
         assertThat(names(loaded.apply(removal(Action.EXPIRE, "/d/x", false, 11)).tree(), "/d"))
                 .containsExactly("e");
     }
 
     @Test
-    void aDirectoryMayReplaceAKey() {
+    void directoryReplacesKey() {
         KeyTree.Step step = loaded.apply(set(directory("/a", 11)));
         assertThat(step.tree().entry(Key.of("/a"))).get().returns(true, TreeEntry::isDirectory);
     }
 
     @Test
-    void aKeyMayReplaceADirectoryThatWasRemovedBefore() {
+    void keyReplacesRemovedDirectory() {
         KeyTree tree = loaded.apply(List.of(removal(Action.DELETE, "/d", true, 11), set(key("/d", "v", 12))))
                 .tree();
         assertThat(tree.entry(Key.of("/d"))).get().returns(false, TreeEntry::isDirectory);
@@ -98,7 +98,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void hiddenKeysThatAreKnownSurviveAListingThatLeavesThemOut() {
+    void knownHiddenKeysSurviveReload() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
                 .loaded(Key.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 12);
         assertThat(names(tree, "/")).containsExactly("d", "_h", "a");
@@ -107,14 +107,14 @@ class KeyTreeTest {
     }
 
     @Test
-    void aKeyReadAloneReplacesWhatIsKnownOfIt() {
+    void rereadReplacesEntry() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/d/x", "new", 12)), 12);
-        assertThat(tree.entry(Key.of("/d/x")).orElseThrow().glance()).isEqualTo("new");
+        assertThat(tree.entry(Key.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
         assertThat(tree.apply(set(key("/d/x", "old", 11))).keys()).isEmpty();
     }
 
     @Test
-    void whatAnEventHasToldCountsMoreThanAnOlderAnswer() {
+    void eventTakesPrecedenceOverOlderResponse() {
         KeyTree tree = loaded.apply(removal(Action.DELETE, "/d/x", false, 12)).tree();
         assertThat(tree.reread(TreeEntry.of(key("/d/x", "2", 5)), 11)).isSameAs(tree);
         KeyTree set = loaded.apply(set(key("/d/e/n", "2", 12))).tree();
@@ -122,7 +122,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void keysWhoseTimeRanOutAreFound() {
+    void findsExpiredKeys() {
         KeyTree tree = loaded.apply(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000))))
                 .tree();
         assertThat(tree.expired(5000, 10)).isEmpty();
@@ -131,21 +131,21 @@ class KeyTreeTest {
     }
 
     @Test
-    void aHiddenDirectoryThatWasOpenedIsKeptUpToDate() {
+    void updatesLoadedHiddenDirectory() {
         KeyTree tree = loaded.loaded(Key.of("/_h"), of(key("/_h/k", "1", 8)), 10)
                 .apply(set(key("/_h/k", "2", 11)))
                 .tree();
-        assertThat(tree.entry(Key.of("/_h/k")).orElseThrow().glance()).isEqualTo("2");
+        assertThat(tree.entry(Key.of("/_h/k")).orElseThrow().valuePreview()).isEqualTo("2");
     }
 
     @Test
-    void directoriesThatAReloadDoesNotShowAreForgotten() {
+    void unloadsDirectoriesMissingFromReload() {
         KeyTree tree = loaded.afterGap().loaded(Key.ROOT, of(key("/a", "1", 3)), 2000);
         assertThat(tree.loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
     }
 
     @Test
-    void ofSomeKeysThoseThatAreThereAreToldSorted() {
+    void returnsPresentKeysSorted() {
         assertThat(loaded.present(List.of(
                         Key.of("/d/x"),
                         Key.of("/d/no"),
@@ -159,7 +159,7 @@ class KeyTreeTest {
     }
 
     @Test
-    void keysAreCountedWithoutDirectories() {
+    void keyCountExcludesDirectories() {
         assertThat(loaded.keyCount()).isEqualTo(3);
     }
 

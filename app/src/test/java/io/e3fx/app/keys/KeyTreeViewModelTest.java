@@ -115,7 +115,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void afterAGapTheTreeIsCurrentOnlyWhenEveryDirectoryWasReloaded() {
+    void becomesCurrentAfterGapOnlyWhenAllDirectoriesAreReloaded() {
         keys.put("/d/a", "1");
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
@@ -133,7 +133,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void aTreeIsReloadingUntilTheResponseArrives() {
+    void reportsReloadingUntilResponseArrives() {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         slow.open(Key.ROOT);
@@ -339,37 +339,37 @@ class KeyTreeViewModelTest {
         keys.put("/b", "1");
         keys.put("/c", "1");
         model.open(Key.ROOT);
-        model.choose(KeyNodes.line("/a"), KeyTreeViewModel.Choice.ONLY);
-        model.choose(KeyNodes.line("/c"), KeyTreeViewModel.Choice.EXTEND);
+        model.selectLine(KeyNodes.line("/a"), KeyTreeViewModel.SelectMode.ONLY);
+        model.selectLine(KeyNodes.line("/c"), KeyTreeViewModel.SelectMode.EXTEND);
         assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/b"), Key.of("/c"));
         assertThat(model.selectedProperty().get()).contains(Key.of("/c"));
-        model.choose(KeyNodes.line("/b"), KeyTreeViewModel.Choice.TOGGLE);
+        model.selectLine(KeyNodes.line("/b"), KeyTreeViewModel.SelectMode.TOGGLE);
         assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/c"));
         model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
         assertThat(model.selectedKeys()).containsExactly(Key.of("/c"));
-        model.chooseSiblings();
+        model.selectSiblings();
         assertThat(model.selectedKeys()).containsExactly(Key.of("/b"), Key.of("/c"));
     }
 
     @Test
     void limitsSelectionAndCountsRemainder() {
-        keys.putMany(Selection.MOST_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
+        keys.putMany(Selection.MAX_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
-        model.choose(KeyNodes.line("/d/k00000"), KeyTreeViewModel.Choice.ONLY);
-        model.choose(KeyNodes.line(last(Selection.MOST_KEYS - 1)), KeyTreeViewModel.Choice.EXTEND);
-        assertThat(model.selectedKeys()).hasSize(Selection.MOST_KEYS);
-        assertThat(model.selectionProperty().get().leftOut()).isZero();
-        model.choose(KeyNodes.line(last(Selection.MOST_KEYS)), KeyTreeViewModel.Choice.EXTEND);
-        assertThat(model.selectedKeys()).hasSize(Selection.MOST_KEYS);
-        assertThat(model.selectionProperty().get().leftOut()).isEqualTo(1);
-        model.chooseSiblings();
-        assertThat(model.selectionProperty().get().leftOut()).isEqualTo(1);
-        model.choose(KeyNodes.line(last(Selection.MOST_KEYS)), KeyTreeViewModel.Choice.TOGGLE);
-        assertThat(model.selectionProperty().get().leftOut()).isEqualTo(1);
-        model.choose(KeyNodes.line("/d/k00000"), KeyTreeViewModel.Choice.TOGGLE);
-        assertThat(model.selectedKeys()).hasSize(Selection.MOST_KEYS - 1);
-        assertThat(model.selectionProperty().get().leftOut()).isZero();
+        model.selectLine(KeyNodes.line("/d/k00000"), KeyTreeViewModel.SelectMode.ONLY);
+        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS - 1)), KeyTreeViewModel.SelectMode.EXTEND);
+        assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
+        assertThat(model.selectionProperty().get().omittedCount()).isZero();
+        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), KeyTreeViewModel.SelectMode.EXTEND);
+        assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
+        assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
+        model.selectSiblings();
+        assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
+        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), KeyTreeViewModel.SelectMode.TOGGLE);
+        assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
+        model.selectLine(KeyNodes.line("/d/k00000"), KeyTreeViewModel.SelectMode.TOGGLE);
+        assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS - 1);
+        assertThat(model.selectionProperty().get().omittedCount()).isZero();
     }
 
     private static String last(int place) {

@@ -123,7 +123,7 @@ class LinesPaneTest {
                 view.getStylesheets().add("data:text/css,.key-lines%7B-fx-font-size:20px;-e3-line-height:2em%7D"));
         FxExtension.flush();
         assertThat(lines.cells()).allMatch(cell -> cell.getHeight() == 40);
-        assertThat(lines.inSight()).isEqualTo(HEIGHT / 40);
+        assertThat(lines.visibleLineCount()).isEqualTo(HEIGHT / 40);
     }
 
     @Test
@@ -224,7 +224,7 @@ class LinesPaneTest {
         FxExtension.flush();
         return lines.cells().stream()
                 .filter(cell -> cell.getLayoutY() > -20 && cell.getLayoutY() < HEIGHT - 8)
-                .sorted((one, other) -> Integer.compare(one.place(), other.place()))
+                .sorted((one, other) -> Integer.compare(one.index(), other.index()))
                 .flatMap(cell -> cell.line().stream())
                 .map(TreeLine::id)
                 .map(KeyNodes::text)

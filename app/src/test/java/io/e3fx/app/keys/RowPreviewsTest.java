@@ -52,10 +52,10 @@ class RowPreviewsTest {
     }
 
     @Test
-    void aScreenfulCostsThreeRequestsAndOnePerLeaseOnce() {
+    void loadsScreenOnceWithThreeRequestsPlusOnePerLease() {
         show(listed(0, i -> i % 3));
         settle();
-        assertThat(shown()).allMatch(row -> row.glance().equals("of " + row.key()));
+        assertThat(shown()).allMatch(row -> row.valuePreview().equals("of " + row.key()));
         assertThat(shown()).allMatch(row -> row.expiration().isPresent() == (row.lease() != 0));
         tick();
         show(listed(0, i -> i % 3));
@@ -88,24 +88,24 @@ class RowPreviewsTest {
     }
 
     @Test
-    void aLateResponseDoesNotReplaceAnEvent() {
+    void lateResponseDoesNotReplaceEvent() {
         Key key = Key.of("/0");
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         show(List.of(TreeEntry.of(node(key, Optional.of("new"), LISTED + 1, 0))));
         settle();
-        assertThat(shown()).extracting(TreeEntry::glance).containsExactly("new");
+        assertThat(shown()).extracting(TreeEntry::valuePreview).containsExactly("new");
         show(List.of(TreeEntry.of(node(key, Optional.empty(), LISTED + 1, 0))));
         settle();
         assertThat(shown())
                 .as("the value of another revision")
-                .extracting(TreeEntry::glance)
+                .extracting(TreeEntry::valuePreview)
                 .containsExactly("");
         assertThat(valueRequests).hasSize(2);
     }
 
     @Test
-    void leasedPutsCostABoundedRate() {
+    void limitsTtlRequestRateForLeasedPuts() {
         int seconds = 30;
         for (int put = 1; put <= 100 * seconds; put++) {
             show(List.of(TreeEntry.of(node(Key.of("/a"), Optional.of("v"), put, put))));
@@ -121,7 +121,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void aLeaseThatIsKeptAliveIsReadAgainWhileItIsVisible() {
+    void rereadsKeptAliveLeaseWhileVisible() {
         show(listed(0, _ -> 7));
         settle();
         for (int i = 0; i < TTL_SECONDS; i++) {
@@ -135,7 +135,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void failedRequestsAreRetriedAfterAWhile() {
+    void retriesFailedRequestsAfterDelay() {
         isDown = true;
         show(listed(0, _ -> 7));
         settle();
@@ -146,11 +146,11 @@ class RowPreviewsTest {
         for (int i = 0; i < 4; i++) {
             tick();
         }
-        assertThat(shown()).noneMatch(row -> row.glance().isEmpty() || row.hasUnknownTtl());
+        assertThat(shown()).noneMatch(row -> row.valuePreview().isEmpty() || row.hasUnknownTtl());
     }
 
     @Test
-    void aRefreshDropsAResponseInFlight() {
+    void refreshDropsInFlightResponse() {
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         previews.invalidateAll();
@@ -159,7 +159,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void aKeyThatStandsForADirectoryIsReported() {
+    void reportsDirectoryMarker() {
         stored = key -> node(key, Optional.of(KeyNode.DIRECTORY_MARKER.text()), LISTED, 0);
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();

@@ -14,7 +14,7 @@ class SortedEntriesTest {
     private static final long SEED = 20261129;
 
     @Test
-    void manyRandomChangesGiveWhatASortedMapGives() {
+    void matchesSortedMapUnderRandomChanges() {
         Random random = new Random(SEED);
         TreeMap<String, TreeEntry> expected = new TreeMap<>();
         SortedEntries entries = SortedEntries.none();
@@ -40,7 +40,7 @@ class SortedEntriesTest {
     }
 
     @Test
-    void oneThatIsNotThereHasThePlaceWhereItWouldBe() {
+    void returnsInsertionPointForMissingKey() {
         SortedEntries entries = SortedEntries.of(
                 List.of(TreeEntry.of(KeyNodes.key("/c", "", 1)), TreeEntry.of(KeyNodes.key("/a", "", 2))));
         assertThat(entries.indexOf(Key.of("/0"))).isEqualTo(-1);
@@ -50,24 +50,24 @@ class SortedEntriesTest {
     }
 
     @Test
-    void aVersionStaysAsItIsWhenAnotherIsMadeOfIt() {
+    void updateLeavesPreviousVersionUnchanged() {
         SortedEntries before = SortedEntries.of(List.of(TreeEntry.of(KeyNodes.key("/a", "1", 1))));
         SortedEntries after = before.plus(TreeEntry.of(KeyNodes.key("/a", "2", 2)));
-        assertThat(before.get(0).glance()).isEqualTo("1");
-        assertThat(after.get(0).glance()).isEqualTo("2");
+        assertThat(before.get(0).valuePreview()).isEqualTo("1");
+        assertThat(after.get(0).valuePreview()).isEqualTo("2");
         assertThat(after.minus(Key.of("/a")).size()).isZero();
     }
 
     @Test
-    void aGlanceIsOneLineOfAHundredCharactersAndTellsOfMore() {
-        assertThat(TreeEntry.of(KeyNodes.key("/a", " \n one \t\n two ", 1)).glance())
+    void previewIsOneLineTruncatedAtHundredCharacters() {
+        assertThat(TreeEntry.of(KeyNodes.key("/a", " \n one \t\n two ", 1)).valuePreview())
                 .isEqualTo("one two");
-        assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(100) + "\n", 1)).glance())
+        assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(100) + "\n", 1)).valuePreview())
                 .isEqualTo("x".repeat(100));
-        assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(101), 1)).glance())
+        assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(101), 1)).valuePreview())
                 .isEqualTo("x".repeat(100) + "\u2026");
         assertThat(TreeEntry.of(KeyNodes.key("/a", "x".repeat(99) + "\uD83D\uDE00", 1))
-                        .glance())
+                        .valuePreview())
                 .isEqualTo("x".repeat(99) + "\u2026");
     }
 

@@ -45,7 +45,7 @@ class TreeDragTest implements TreeDrops {
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);
     private final List<List<String>> prepared = new ArrayList<>();
-    private final AtomicInteger begun = new AtomicInteger();
+    private final AtomicInteger started = new AtomicInteger();
     private boolean isPreparing;
     private KeyTreeView view;
 
@@ -57,7 +57,7 @@ class TreeDragTest implements TreeDrops {
         view.setDrops(this);
         Scene scene = new Scene(view, 400, 600);
         scene.addEventFilter(MouseEvent.DRAG_DETECTED, drag -> {
-            begun.incrementAndGet();
+            started.incrementAndGet();
             drag.consume();
         });
         stage.setScene(scene);
@@ -75,7 +75,7 @@ class TreeDragTest implements TreeDrops {
         press(robot);
         robot.moveBy(1, 0).release(MouseButton.PRIMARY);
         assertThat(prepared).isEmpty();
-        assertThat(begun).hasValue(0);
+        assertThat(started).hasValue(0);
     }
 
     @Test
@@ -83,7 +83,7 @@ class TreeDragTest implements TreeDrops {
         press(robot);
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));
-        assertThat(begun).hasValue(1);
+        assertThat(started).hasValue(1);
     }
 
     @Test
@@ -92,10 +92,10 @@ class TreeDragTest implements TreeDrops {
         press(robot);
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));
-        assertThat(begun).as("while the files are made").hasValue(0);
+        assertThat(started).as("while the files are made").hasValue(0);
         kit.clock().advance(Duration.ofMillis(250));
         move(robot);
-        assertThat(begun).hasValue(1);
+        assertThat(started).hasValue(1);
         assertThat(prepared).hasSize(1);
     }
 

@@ -13,7 +13,7 @@ class TreeLinesTest {
     private static final long SEED = 20261129;
 
     @Test
-    void eachLineIsWhereAWalkThroughTheOpenDirectoriesFindsIt() {
+    void lineIndexesMatchTreeTraversal() {
         Random random = new Random(SEED);
         KeyTree tree = KeyTree.empty();
         OpenDirectories open = new OpenDirectories();

@@ -35,13 +35,13 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void anEmptyStorageClassIsKept() {
+    void keepsEmptyStorageClass() {
         assertThat(ByteKind.readable(object("v1", "PersistentVolumeClaim", message(2, message(3, "", 5, "")))))
                 .endsWith("spec:\n  storageClassName: \"\"\n");
     }
 
     @Test
-    void stringsAreQuotedAndKeysSortedAsByKubectl() {
+    void quotesStringsAndSortsKeysLikeKubectl() {
         List<String> strings =
                 List.of("on", "0755", "1e3", "1:30", "1.2.3", "250m", "*", "a: b", "--v", "a\tb", "a \nb");
         assertThat(YamlWriter.write(Map.of("k10", strings, "k9", List.of(), "K", "~")))
@@ -64,13 +64,13 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void aSecretIsMaskedInEveryFormUntilRevealed() {
+    void masksSecretInEveryEncodingUntilRevealed() {
         Bytes secret = secret("hunter2");
         Bytes truncated = secret.slice(0, secret.size() - 3);
         Bytes newer = object("v1", "Secret", message(90, "hunter2"));
         for (Bytes value : List.of(secret, truncated, newer, Samples.JSON_SECRET)) {
             assertThat(ByteKind.readable(value)).contains("***").doesNotContain("hunter2", "aHVudGVyMg");
-            assertThat(TreeEntry.glance(value)).isEqualTo("Secret (v1)");
+            assertThat(TreeEntry.valuePreview(value)).isEqualTo("Secret (v1)");
         }
         assertThat(KubernetesObject.of(secret)
                         .orElseThrow()
@@ -80,7 +80,7 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void aDiffShowsWhichMaskedValueChanged() {
+    void diffShowsWhichMaskedValueChanged() {
         DiffTexts diff = DiffTexts.of(secret("hunter2"), secret("hunter3"), Disclosure.NONE);
 
         assertThat(diff.before())
@@ -92,7 +92,7 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void aDiffShowsManagedFieldsIfNothingElseChanged() {
+    void diffShowsManagedFieldsIfNothingElseChanged() {
         Bytes other = Bytes.of(Samples.JSON_SECRET.text().replace("helm", "flux"));
 
         assertThat(DiffTexts.of(Samples.JSON_SECRET, other, Disclosure.NONE).after())
@@ -101,11 +101,11 @@ class KubernetesObjectTest {
     }
 
     @Test
-    void anEncryptedValueIsLabelled() {
+    void labelsEncryptedValue() {
         Bytes value = Bytes.of("k8s:enc:kms:v2:vault:").concat(Bytes.of(new byte[] {-1, ':'}));
 
         assertThat(EncryptedValue.of(value)).contains(new EncryptedValue("kms", "v2", "vault"));
-        assertThat(TreeEntry.glance(value)).isEqualTo("k8s:enc:kms:v2:vault");
+        assertThat(TreeEntry.valuePreview(value)).isEqualTo("k8s:enc:kms:v2:vault");
     }
 
     @Test

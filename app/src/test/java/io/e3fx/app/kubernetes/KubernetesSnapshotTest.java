@@ -72,7 +72,7 @@ class KubernetesSnapshotTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"namespace", "pod", "deployment", "secret", "configmap", "service", "role", "lease", "widget"})
-    void anObjectEqualsWhatTheApiServerReturns(String name) throws IOException {
+    void decodedObjectMatchesApiServerResponse(String name) throws IOException {
         Object key = ((Map<?, ?>) expected("index").get("keys")).get(name + ".json");
 
         assertThat(withoutNulls(load(STORED.get((String) key).yaml()))).isEqualTo(withoutNulls(expected(name)));
@@ -100,7 +100,7 @@ class KubernetesSnapshotTest {
     }
 
     @Test
-    void theDefaultViewIsThatOfKubectl() {
+    void defaultViewMatchesKubectl() {
         Stored stored = STORED.get("/registry/configmaps/shop/settings");
 
         assertThat(ByteKind.readable(stored.value(), stored.modRevision())).isEqualTo("""

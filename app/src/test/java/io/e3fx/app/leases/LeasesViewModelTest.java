@@ -31,11 +31,11 @@ class LeasesViewModelTest {
 
     @BeforeEach
     void listen() {
-        model.onEnded((id, why) -> ended.add(id + " " + why.isPresent()));
+        model.onKeepAliveStopped((id, reason) -> ended.add(id + " " + reason.isPresent()));
     }
 
     @Test
-    void theyAreReadAgainAfterAWhileAndWhenOneIsAboutToEnd() {
+    void pollsPeriodicallyAndBeforeLeaseExpires() {
         cluster.put(7, START.plusSeconds(60), "/a");
         tickAt(0);
         assertThat(listed()).containsExactly(7L);
@@ -52,10 +52,10 @@ class LeasesViewModelTest {
     }
 
     @Test
-    void whatWasReadStaysWhenTheClusterIsOutOfReach() {
+    void keepsLastListWhenClusterIsUnreachable() {
         cluster.put(7, START.plusSeconds(60));
         tickAt(0);
-        cluster.loseAnswers(1);
+        cluster.loseResponses(1);
         tickAt(5);
         assertThat(model.problemProperty().get()).isPresent();
         assertThat(listed()).containsExactly(7L);
@@ -64,38 +64,38 @@ class LeasesViewModelTest {
     }
 
     @Test
-    void thatALeaseIsNoLongerKeptAliveIsToldUnlessItWasWanted() {
+    void reportsOnlyUnexpectedKeepAliveStops() {
         cluster.put(7, START.plusSeconds(60));
         cluster.put(8, START.plusSeconds(60));
         model.keepAlive(7);
         model.keepAlive(8);
-        assertThat(model.keptProperty().get()).containsExactlyInAnyOrder(7L, 8L);
+        assertThat(model.keptAliveProperty().get()).containsExactlyInAnyOrder(7L, 8L);
         model.release(7);
-        assertThat(model.keptProperty().get()).containsExactly(8L);
+        assertThat(model.keptAliveProperty().get()).containsExactly(8L);
         cluster.remove(8);
         work();
         assertThat(ended).containsExactly("8 false");
-        assertThat(model.keptProperty().get()).isEmpty();
+        assertThat(model.keptAliveProperty().get()).isEmpty();
     }
 
     @Test
-    void aLeaseWithOtherKeysThanWereShownIsNotRevoked() {
+    void doesNotRevokeLeaseWhoseKeysChanged() {
         cluster.put(7, START.plusSeconds(60), "/a");
         tickAt(0);
         Lease shown = model.listedProperty().get().orElseThrow().leases().getFirst();
         cluster.put(7, START.plusSeconds(60), "/a", "/b");
-        List<Optional<Lease>> answers = new ArrayList<>();
-        model.revoke(shown, answers::add, failure -> {
+        List<Optional<Lease>> results = new ArrayList<>();
+        model.revoke(shown, results::add, failure -> {
             throw new AssertionError(failure);
         });
         work();
-        assertThat(answers.getFirst().orElseThrow().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
+        assertThat(results.getFirst().orElseThrow().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
         assertThat(listed()).containsExactly(7L);
-        model.revoke(answers.removeFirst().orElseThrow(), answers::add, failure -> {
+        model.revoke(results.removeFirst().orElseThrow(), results::add, failure -> {
             throw new AssertionError(failure);
         });
         work();
-        assertThat(answers).containsExactly(Optional.empty());
+        assertThat(results).containsExactly(Optional.empty());
         assertThat(listed()).isEmpty();
     }
 

@@ -7,7 +7,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeLeases;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.Scheduler;
@@ -29,7 +29,7 @@ import org.testfx.framework.junit5.Start;
 class LeasesViewTest implements LeasesView.Actions {
 
     private final FakeLeases cluster = new FakeLeases();
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> requested = new ArrayList<>();
     private final LeasesViewModel model = new LeasesViewModel(
             cluster.leases(),
             new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
@@ -40,7 +40,7 @@ class LeasesViewTest implements LeasesView.Actions {
     void start(Stage stage) {
         Texts texts = Texts.load();
         cluster.put(0x694d77aa9e38260fL, Instant.EPOCH.plusSeconds(59), "/a", "/b");
-        view = new LeasesView(model, texts, new ProblemTexts(texts::get), this);
+        view = new LeasesView(model, texts, new FailureMessages(texts::get), this);
         stage.setScene(new Scene(view, 1000, 300));
         stage.show();
         model.tick();
@@ -52,30 +52,30 @@ class LeasesViewTest implements LeasesView.Actions {
     }
 
     @Test
-    void theFilterMatchesKeysAndYieldsToALeaseThatIsSelectedElsewhere(FxRobot robot) {
+    void filterMatchesKeysAndClearsOnExternalSelection(FxRobot robot) {
         robot.interact(() -> {
             cluster.put(7, Instant.EPOCH.plusSeconds(90), "/locks/job");
-            model.choose(7);
+            model.select(7);
         });
         robot.clickOn("#leases-filter").write("locks");
         assertThat(rows(robot)).isEqualTo(1);
         robot.write("x");
         assertThat(robot.lookup("No matching leases").tryQuery()).isPresent();
-        robot.interact(() -> model.choose(0x694d77aa9e38260fL));
+        robot.interact(() -> model.select(0x694d77aa9e38260fL));
         assertThat(rows(robot)).isEqualTo(2);
         assertThat(robot.lookup("#leases-keys").queryListView().getItems()).hasSize(2);
     }
 
     @Test
-    void aLeaseIsChosenAndItsKeysLeadIntoTheTree(FxRobot robot) {
+    void revealsKeyOfSelectedLease(FxRobot robot) {
         robot.clickOn("694d77aa9e38260f").clickOn("/b");
         robot.push(KeyCode.UP).push(KeyCode.ENTER);
         robot.clickOn("#leases-revoke");
-        assertThat(asked).containsExactly("/b", "/a", "revoke 694d77aa9e38260f");
+        assertThat(requested).containsExactly("/b", "/a", "revoke 694d77aa9e38260f");
     }
 
     @Test
-    void aTimeThatIsNoneIsRefusedWithASentence(FxRobot robot) {
+    void showsErrorForInvalidTtl(FxRobot robot) {
         robot.clickOn("#leases-time").write("soon").push(KeyCode.ENTER);
         assertThat(robot.lookup("#leases-problem").queryLabeled().getText()).isNotEmpty();
         assertThat(rows(robot)).isEqualTo(1);
@@ -85,7 +85,7 @@ class LeasesViewTest implements LeasesView.Actions {
     }
 
     @Test
-    void whereNothingMayBeChangedItIsOnlyLookedAt(FxRobot robot) {
+    void disablesChangesWhenReadOnly(FxRobot robot) {
         robot.clickOn("694d77aa9e38260f");
         robot.interact(() -> view.setReadOnly(true));
         assertThat(List.of("#leases-grant", "#leases-time", "#leases-keep", "#leases-revoke"))
@@ -95,26 +95,26 @@ class LeasesViewTest implements LeasesView.Actions {
     }
 
     @Test
-    void aMemberThatCanNotListThemGetsASentence(FxRobot robot) {
-        cluster.beOld();
-        robot.interact(() -> model.choose(1));
+    void explainsWhenMemberCannotListLeases(FxRobot robot) {
+        cluster.simulateOldVersion();
+        robot.interact(() -> model.select(1));
         assertThat(robot.lookup(".remark").queryAllAs(javafx.scene.control.Label.class))
                 .anyMatch(label -> label.getText().contains("3.3"));
     }
 
     @Override
     public void reveal(Key key) {
-        asked.add(key.toString());
+        requested.add(key.toString());
     }
 
     @Override
     public void copy(Lease lease) {
-        asked.add("copy " + lease.name());
+        requested.add("copy " + lease.name());
     }
 
     @Override
     public void revoke(Lease lease) {
-        asked.add("revoke " + lease.name());
+        requested.add("revoke " + lease.name());
     }
 
     private static int rows(FxRobot robot) {

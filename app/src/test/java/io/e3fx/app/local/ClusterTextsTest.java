@@ -3,7 +3,7 @@ package io.e3fx.app.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.cluster.Refusal;
+import io.e3fx.launcher.cluster.ClusterRejection;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -11,7 +11,7 @@ class ClusterTextsTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachReasonHasWordsForTheWindow(Refusal.Reason reason) {
+    void everyRejectionReasonHasMessage(ClusterRejection.Reason reason) {
         assertThat(Texts.load().get("refusal." + reason, "1", "2")).doesNotContain("{", "e3fx");
     }
 }

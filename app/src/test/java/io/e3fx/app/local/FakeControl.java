@@ -6,7 +6,7 @@ import io.e3fx.launcher.cluster.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterSpec;
 import io.e3fx.launcher.cluster.LogTail;
 import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class FakeControl implements ClusterControl {
     /** If present, changing the keep-running setting fails with this message. */
     volatile Optional<String> problem = Optional.empty();
 
-    volatile Staying staying = Staying.ENDS_WITH_APP;
+    volatile Lifetime lifetime = Lifetime.ENDS_WITH_APP;
     private volatile boolean isRunning;
     private final CountDownLatch down = new CountDownLatch(1);
 
@@ -43,24 +43,24 @@ public final class FakeControl implements ClusterControl {
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());
         }
-        return adopt(events).orElseGet(() -> ready(Origin.STARTED, Staying.ENDS_WITH_APP));
+        return adopt(events).orElseGet(() -> ready(Origin.STARTED, Lifetime.ENDS_WITH_APP));
     }
 
     @Override
     public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events) {
-        return isLeftRunning ? Optional.of(ready(Origin.FOUND, Staying.KEPT_RUNNING)) : Optional.empty();
+        return isLeftRunning ? Optional.of(ready(Origin.FOUND, Lifetime.KEPT_RUNNING)) : Optional.empty();
     }
 
-    private Outcome.Ready ready(Origin origin, Staying now) {
+    private Outcome.Ready ready(Origin origin, Lifetime now) {
         isRunning = true;
-        staying = now;
+        lifetime = now;
         return new Outcome.Ready(ENDPOINTS, origin);
     }
 
     @Override
-    public Optional<String> stay(Staying wanted) {
+    public Optional<String> setLifetime(Lifetime wanted) {
         if (problem.isEmpty()) {
-            staying = wanted;
+            lifetime = wanted;
         }
         return problem;
     }
@@ -81,7 +81,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Optional<String> trouble() {
+    public Optional<String> failureMessage() {
         return Optional.empty();
     }
 
@@ -94,13 +94,13 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public void close() {
-        isRunning = staying == Staying.KEPT_RUNNING && isRunning;
+        isRunning = lifetime == Lifetime.KEPT_RUNNING && isRunning;
         isLeftRunning = isRunning;
         down.countDown();
     }
 
     @Override
-    public Optional<Order.Receiver> orders() {
+    public Optional<ClusterCommand.Receiver> orders() {
         return Optional.empty();
     }
 
@@ -114,7 +114,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public boolean standsStill() {
+    public boolean isStopped() {
         return !isRunning;
     }
 

@@ -47,20 +47,20 @@ class LocalCardTest {
                 control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
         card = new LocalCard(model, opened::add, new LocalCard.Others(() -> {}, () -> {}), Texts.load());
         Scene scene = new Scene(card, 420, 360);
-        new Theme(Settings.Appearance.LIGHT).dress(scene);
+        new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);
         stage.show();
     }
 
     @AfterEach
-    void end(FxRobot robot) {
+    void tearDown(FxRobot robot) {
         robot.interact(model::close);
         control.close();
         executor.close();
     }
 
     @Test
-    void cancelTakesNeitherThePlaceNorTheFocusOfStart(FxRobot robot) {
+    void cancelButtonDoesNotTakeStartButtonPositionOrFocus(FxRobot robot) {
         robot.interact(() -> {
             Node start = card.lookup("#start-local");
             Bounds before = start.localToScene(start.getLayoutBounds());
@@ -78,7 +78,7 @@ class LocalCardTest {
     }
 
     @Test
-    void whetherMembersGoOnIsChosenWhileTheyRun(FxRobot robot) throws Exception {
+    void togglesKeepRunningWhileClusterRuns(FxRobot robot) throws Exception {
         assertThat(keep(robot).isVisible()).isFalse();
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
@@ -86,15 +86,15 @@ class LocalCardTest {
 
         robot.clickOn("#keep-running");
         expect(() -> keep(robot).isSelected());
-        assertThat(control.staying).isEqualTo(ClusterControl.Staying.KEPT_RUNNING);
+        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.KEPT_RUNNING);
 
         robot.clickOn("#keep-running");
         expect(() -> !keep(robot).isSelected());
-        assertThat(control.staying).isEqualTo(ClusterControl.Staying.ENDS_WITH_APP);
+        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.ENDS_WITH_APP);
     }
 
     @Test
-    void itIsChosenByKey(FxRobot robot) throws Exception {
+    void togglesKeepRunningByKeyboard(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
 
@@ -106,7 +106,7 @@ class LocalCardTest {
     }
 
     @Test
-    void membersThatWereLeftRunningAreFoundAndSaidToBeSo(FxRobot robot) throws Exception {
+    void adoptsAndReportsMembersLeftRunning(FxRobot robot) throws Exception {
         control.isLeftRunning = true;
 
         robot.interact(() -> model.adopt(opened::add));
@@ -118,7 +118,7 @@ class LocalCardTest {
     }
 
     @Test
-    void nothingHappensWhenNoneWereLeftRunning(FxRobot robot) throws Exception {
+    void adoptDoesNothingWithoutRunningMembers(FxRobot robot) throws Exception {
         robot.interact(() -> model.adopt(opened::add));
 
         robot.clickOn("#start-local");
@@ -128,7 +128,7 @@ class LocalCardTest {
     }
 
     @Test
-    void stoppingStopsAlsoMembersThatWereToGoOn(FxRobot robot) throws Exception {
+    void stopOverridesKeepRunning(FxRobot robot) throws Exception {
         control.isLeftRunning = true;
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isSelected());
@@ -136,12 +136,12 @@ class LocalCardTest {
         robot.clickOn("#stop-local");
 
         expect(() -> model.phaseProperty().get() == LocalViewModel.Phase.STOPPED);
-        assertThat(control.standsStill()).isTrue();
+        assertThat(control.isStopped()).isTrue();
         assertThat(keep(robot).isSelected()).isFalse();
     }
 
     @Test
-    void whatCouldNotBeChosenIsSaidAndNotTicked(FxRobot robot) throws Exception {
+    void failedKeepRunningShowsErrorAndStaysUnchecked(FxRobot robot) throws Exception {
         robot.clickOn("#start-local");
         expect(() -> keep(robot).isVisible());
         control.problem = Optional.of("cannot mark the cluster to stay: the disk is full");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalClusterControlTest {
 
     @Test
-    void aClusterThatCannotBeOpenedHasFailedAndSaysWhyInTheLanguageOfTheWindow(@TempDir Path folder)
+    void reportsLocalizedErrorWhenClusterCannotBeOpened(@TempDir Path folder)
             throws IOException {
         Path file = Files.createFile(folder.resolve("clusters"));
         Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.SIMPLIFIED_CHINESE));
@@ -23,6 +23,6 @@ class LocalClusterControlTest {
         assertThat(control.start(ClusterSpec.ANY, _ -> {}, _ -> {}))
                 .isInstanceOfSatisfying(
                         ClusterControl.Outcome.Failed.class,
-                        failed -> assertThat(failed.sentence()).startsWith("无法使用文件夹"));
+                        failed -> assertThat(failed.message()).startsWith("无法使用文件夹"));
     }
 }

@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Test;
 
 class LogEndTest {
 
-    private static final String LONG = "x".repeat(LogEnd.MOST_CHARACTERS / 2);
+    private static final String LONG = "x".repeat(LogEnd.MAX_CHARACTERS / 2);
 
     @Test
-    void newLinesComeBehindTheOthers() {
+    void appendsNewLines() {
         assertThat(LogEnd.EMPTY.with(List.of("a", "b")).with(List.of("c")).text())
                 .isEqualTo("a\nb\nc\n");
     }
 
     @Test
-    void theFirstLinesGoWhenThereAreTooManyAndTheOthersStayWhole() {
+    void dropsOldestWholeLinesOverLimit() {
         assertThat(LogEnd.EMPTY
                         .with(List.of("first " + LONG, "second"))
                         .with(List.of(LONG))
@@ -26,14 +26,14 @@ class LogEndTest {
     }
 
     @Test
-    void aLineThatIsTooLongKeepsItsEnd() {
+    void keepsEndOfOversizedLine() {
         assertThat(LogEnd.EMPTY.with(List.of(LONG + LONG + "end")).text())
-                .hasSize(LogEnd.MOST_CHARACTERS)
+                .hasSize(LogEnd.MAX_CHARACTERS)
                 .endsWith("xend\n");
     }
 
     @Test
-    void eachSystemHasItsProgramForFolders() {
+    void selectsFileManagerByPlatform() {
         Path folder = Path.of("logs");
         assertThat(FileManager.command("Linux", folder)).containsExactly("xdg-open", "logs");
         assertThat(FileManager.command("Mac OS X", folder)).containsExactly("open", "logs");

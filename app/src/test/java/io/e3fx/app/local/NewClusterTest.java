@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class NewClusterTest {
 
     @Test
-    void aNameIsFreeWhateverItsCapitals() {
+    void rejectsInvalidNamesAndDuplicatesIgnoringCase() {
         assertThat(NewCluster.check("demo", List.of("default"))).isEqualTo(NewCluster.Verdict.GOOD);
         assertThat(NewCluster.check("Demo", List.of("demo"))).isEqualTo(NewCluster.Verdict.TAKEN);
         assertThat(NewCluster.check("../demo", List.of())).isEqualTo(NewCluster.Verdict.NO_NAME);
@@ -16,14 +16,14 @@ class NewClusterTest {
     }
 
     @Test
-    void theFirstFreeNameOfTheRowIsOffered() {
+    void suggestsFirstUnusedName() {
         assertThat(NewCluster.freeName(List.of())).isEqualTo("default");
         assertThat(NewCluster.freeName(List.of("default"))).isEqualTo("cluster2");
         assertThat(NewCluster.freeName(List.of("default", "cluster2", "demo"))).isEqualTo("cluster3");
     }
 
     @Test
-    void aMajorityGoesOn() {
-        assertThat(NewCluster.SIZES.stream().map(NewCluster::mayFail)).containsExactly(0, 1, 2, 3);
+    void toleratesFailureOfMinority() {
+        assertThat(NewCluster.SIZES.stream().map(NewCluster::faultTolerance)).containsExactly(0, 1, 2, 3);
     }
 }

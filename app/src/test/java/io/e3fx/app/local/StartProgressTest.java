@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class StartProgressTest {
 
-    private final StartProgress prepared = StartProgress.beginning().prepared(List.of("etcd1", "etcd2"), "2379");
+    private final StartProgress prepared = StartProgress.initial().prepared(List.of("etcd1", "etcd2"), "2379");
 
     @Test
     void stepsGoFromWaitingToDone() {
@@ -29,7 +29,7 @@ class StartProgressTest {
     }
 
     @Test
-    void aProcessThatEndsTellsItsLastLine() {
+    void showsLastLogLineOfExitedProcess() {
         StartProgress progress =
                 prepared.after(new ClusterEvent.Died("etcd1", OptionalInt.of(1), List.of("first", "port in use")));
         assertThat(progress.steps().get(1))
@@ -38,8 +38,8 @@ class StartProgressTest {
     }
 
     @Test
-    void whatWasUnderWayFails() {
-        assertThat(states(StartProgress.beginning().failed())).containsExactly(State.FAILED);
+    void failureMarksRunningStepsAsFailed() {
+        assertThat(states(StartProgress.initial().failed())).containsExactly(State.FAILED);
     }
 
     private static List<State> states(StartProgress progress) {

@@ -9,10 +9,10 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.MaintenanceViewModel.Action;
 import io.e3fx.app.session.ClusterMaintenance;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.FakeMaintenance;
-import io.e3fx.app.session.MemberView.Standing;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.ObservedMember.ObservedState;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.client.Maintenance.Alarm;
 import io.e3fx.launcher.client.Scheduler;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class MaintenanceViewTest {
 
     private final FakeMaintenance members = new FakeMaintenance();
     private final SimpleBooleanProperty isReadOnly = new SimpleBooleanProperty();
-    private final List<Action> asked = new ArrayList<>();
+    private final List<Action> requested = new ArrayList<>();
     private MaintenanceViewModel model;
     private MaintenanceView view;
     private Stage stage;
@@ -60,14 +60,14 @@ class MaintenanceViewTest {
         members.alarms = List.of(new Alarm("2", Alarm.Kind.NOSPACE));
         show(robot);
         robot.clickOn("#maintenance-DISARM");
-        assertThat(asked).containsExactly(Action.DISARM);
+        assertThat(requested).containsExactly(Action.DISARM);
         robot.interact(model::disarm);
         assertThat(members.done).containsExactly("disarm NOSPACE");
         assertThat(shows(robot, "Alarms disarmed")).isTrue();
     }
 
     @Test
-    void whatChangesSomethingIsNotPossibleWhereAllIsOnlyRead(FxRobot robot) {
+    void disablesChangesWhenReadOnly(FxRobot robot) {
         show(robot);
         assertThat(isUsable(robot, Action.COMPACT)).isTrue();
         assertThat(isUsable(robot, Action.DISARM)).as("there is no alarm").isFalse();
@@ -79,15 +79,15 @@ class MaintenanceViewTest {
     }
 
     @Test
-    void whoMayNotAskReadsASentence(FxRobot robot) {
-        members.refuses = true;
+    void explainsPermissionDenied(FxRobot robot) {
+        members.rejects = true;
         show(robot);
         assertThat(shows(robot, "require the root role")).isTrue();
         assertThat(isUsable(robot, Action.COMPACT)).isFalse();
     }
 
     @Test
-    void theSizesBeforeAndAfterAreTold(FxRobot robot) {
+    void reportsSizesBeforeAndAfterDefragmentation(FxRobot robot) {
         show(robot);
         robot.interact(model::defragment);
         assertThat(shows(robot, "etcd2: 19 MiB \u2192 488 KiB.   etcd1: 19 MiB"))
@@ -109,18 +109,18 @@ class MaintenanceViewTest {
     }
 
     @Test
-    void reclaimSaysBeforehandThatItNeedsAMissingVoter(FxRobot robot) {
+    void reclaimWarnsOfMissingVoterInAdvance(FxRobot robot) {
         show(robot);
         assertThat(model.caveat(Action.RECLAIM)).startsWith("Not available: etcd4 (Isolated). Reclaiming needs");
     }
 
     private void show(FxRobot robot) {
-        ClusterView cluster = new ClusterView(
+        ObservedCluster cluster = new ObservedCluster(
                 List.of(
-                        member(1, Standing.LEADER),
-                        member(2, Standing.FOLLOWER),
-                        FakeMaintenance.learner(3, Standing.FOLLOWER),
-                        member(4, Standing.ISOLATED)),
+                        member(1, ObservedState.LEADER),
+                        member(2, ObservedState.FOLLOWER),
+                        FakeMaintenance.learner(3, ObservedState.FOLLOWER),
+                        member(4, ObservedState.ISOLATED)),
                 Optional.empty());
         Texts texts = Texts.load();
         robot.interact(() -> {
@@ -129,8 +129,8 @@ class MaintenanceViewTest {
                     () -> cluster,
                     new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
                     texts,
-                    new ProblemTexts(texts::get));
-            view = new MaintenanceView(model, isReadOnly, asked::add, texts);
+                    new FailureMessages(texts::get));
+            view = new MaintenanceView(model, isReadOnly, requested::add, texts);
             stage.setScene(new Scene(view, 1000, 400));
             stage.show();
         });

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.FakeMaintenance;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,7 +43,7 @@ class MemberCardViewTest {
     }
 
     @Test
-    void stopAndKillTakeNeitherThePlaceNorTheFocusOfStart(FxRobot robot) {
+    void stopAndKillButtonsDoNotTakeStartButtonPositionOrFocus(FxRobot robot) {
         robot.interact(() -> {
             show(new ProcessState.Stopped());
             card.lookup("#start-etcd1").requestFocus();
@@ -60,7 +60,7 @@ class MemberCardViewTest {
     private void show(ProcessState process) {
         card.show(
                 new MembersViewModel.Card(
-                        FakeMaintenance.member(1, Standing.DOWN), Optional.of(process), Optional.empty()),
+                        FakeMaintenance.member(1, ObservedState.DOWN), Optional.of(process), Optional.empty()),
                 OptionalLong.empty(),
                 List.of());
         card.applyCss();

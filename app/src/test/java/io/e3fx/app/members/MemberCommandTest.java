@@ -2,7 +2,7 @@ package io.e3fx.app.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -12,22 +12,22 @@ import org.junit.jupiter.api.Test;
 class MemberCommandTest {
 
     @Test
-    void aFollowerCanLeadAndTheLeaderNeedNot() {
-        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), Standing.FOLLOWER))
+    void offersLeadershipTransferOnlyForFollowers() {
+        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), ObservedState.FOLLOWER))
                 .contains(MemberCommand.LEAD, MemberCommand.ISOLATE, MemberCommand.REMOVE);
-        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), Standing.LEADER))
+        assertThat(MemberCommand.possible(Optional.of(new ProcessState.Running(1)), ObservedState.LEADER))
                 .doesNotContain(MemberCommand.LEAD, MemberCommand.START, MemberCommand.RESUME);
     }
 
     @Test
-    void aMemberThatDoesNotRunCanBeStartedReadWipedAndRemoved() {
+    void offersStartLogWipeAndRemoveForStoppedMember() {
         assertThat(MemberCommand.possible(
-                        Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), Standing.DOWN))
+                        Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), ObservedState.DOWN))
                 .containsExactly(MemberCommand.START, MemberCommand.LOG, MemberCommand.WIPE, MemberCommand.REMOVE);
     }
 
     @Test
-    void nothingCanBeDoneToAMemberSomewhereElse() {
-        assertThat(MemberCommand.possible(Optional.empty(), Standing.FOLLOWER)).isEmpty();
+    void offersNoCommandsForRemoteMember() {
+        assertThat(MemberCommand.possible(Optional.empty(), ObservedState.FOLLOWER)).isEmpty();
     }
 }

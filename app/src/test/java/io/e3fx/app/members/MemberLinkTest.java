@@ -8,8 +8,8 @@ import static io.e3fx.app.session.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.members.InjectedFault.Kind;
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,22 +21,22 @@ class MemberLinkTest {
 
     @Test
     void theLeaderReplicatesToConnectedFollowers() {
-        assertThat(states(Standing.FOLLOWER)).containsExactly(REPLICATING, IDLE, REPLICATING);
-        assertThat(states(Standing.DOWN)).containsExactly(REPLICATING, IDLE, IDLE);
+        assertThat(states(ObservedState.FOLLOWER)).containsExactly(REPLICATING, IDLE, REPLICATING);
+        assertThat(states(ObservedState.DOWN)).containsExactly(REPLICATING, IDLE, IDLE);
     }
 
     @Test
-    void aFaultMarksTheLinksToItsPeersAndAPartitionHidesADelay() {
+    void marksFaultyLinksAndPrefersPartitionOverDelay() {
         InjectedFault delay =
                 new InjectedFault("etcd3", Kind.DELAY, List.of(), false, Duration.ofMillis(5), Instant.MAX);
         InjectedFault cut = new InjectedFault("etcd1", Kind.PARTITION, List.of("3"), false, Duration.ZERO, Instant.MAX);
 
-        assertThat(states(Standing.FOLLOWER, delay, cut)).containsExactly(REPLICATING, PARTITIONED, DELAYED);
+        assertThat(states(ObservedState.FOLLOWER, delay, cut)).containsExactly(REPLICATING, PARTITIONED, DELAYED);
     }
 
-    private static List<MemberLink.State> states(Standing third, InjectedFault... faults) {
-        ClusterView cluster = new ClusterView(
-                List.of(member(1, Standing.FOLLOWER), member(2, Standing.LEADER), member(3, third)), Optional.empty());
+    private static List<MemberLink.State> states(ObservedState third, InjectedFault... faults) {
+        ObservedCluster cluster = new ObservedCluster(
+                List.of(member(1, ObservedState.FOLLOWER), member(2, ObservedState.LEADER), member(3, third)), Optional.empty());
         return MemberLink.of(cluster, List.of(faults)).stream()
                 .map(MemberLink::state)
                 .toList();

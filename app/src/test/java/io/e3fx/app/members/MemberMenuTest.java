@@ -36,7 +36,7 @@ class MemberMenuTest {
     }
 
     @Test
-    void anOpenMenuStaysAsItIsUntilItIsOpenedAgain(FxRobot robot) {
+    void updatesItemsOnlyWhenReopened(FxRobot robot) {
         robot.interact(() -> menu.show(List.of(MemberCommand.START, MemberCommand.WIPE)));
         robot.clickOn(menu);
         robot.interact(() -> menu.show(List.of(MemberCommand.STOP, MemberCommand.WIPE)));
@@ -49,7 +49,7 @@ class MemberMenuTest {
     /** The second click of a double click would run the item under the pointer. */
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.9})
-    void aMenuThatFitsNeitherAboveNorBelowItsButtonDoesNotCoverIt(double shareOfScreenWidth, FxRobot robot) {
+    void tallMenuDoesNotCoverItsButton(double shareOfScreenWidth, FxRobot robot) {
         Rectangle2D screen = FxExtension.onFx(() -> Screen.getPrimary().getVisualBounds());
         robot.interact(() -> {
             menu.getScene().getWindow().setX(screen.getWidth() * shareOfScreenWidth);

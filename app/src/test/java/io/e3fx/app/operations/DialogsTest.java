@@ -10,7 +10,7 @@ import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.shell.Settings;
 import io.e3fx.app.shell.Theme;
 import io.e3fx.app.value.ValueChoices;
@@ -47,7 +47,7 @@ class DialogsTest {
     private final PageContext context = new PageContext(
             background,
             texts,
-            new ProblemTexts(texts::get),
+            new FailureMessages(texts::get),
             kit.environment(),
             new Drafts(Path.of("target", "drafts"), background),
             new ValueChoices());
@@ -57,7 +57,7 @@ class DialogsTest {
     void start(Stage shown) {
         stage = shown;
         stage.setScene(new Scene(new Label("behind"), 800, 600));
-        new Theme(Settings.Appearance.LIGHT).dress(stage.getScene());
+        new Theme(Settings.Appearance.LIGHT).applyTo(stage.getScene());
         stage.show();
     }
 
@@ -79,7 +79,7 @@ class DialogsTest {
     }
 
     @Test
-    void clusterNamesInOrderKey(FxRobot robot) {
+    void createsInOrderKeyWithGeneratedName(FxRobot robot) {
         keys.use(ApiVersion.V2);
         List<String> made = new ArrayList<>();
         robot.interact(() -> new NewNodeDialog(
@@ -105,7 +105,7 @@ class DialogsTest {
     }
 
     @Test
-    void aGuardedDeleteOfALargeDirectorySaysThatItIsAllOrNothing(FxRobot robot) {
+    void warnsThatLargeDirectoryDeleteIsAllOrNothing(FxRobot robot) {
         keys.putMany(10_001, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
         var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));

@@ -2,7 +2,7 @@ package io.e3fx.app.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Session;
 import io.e3fx.launcher.client.Accounts;
 import io.e3fx.launcher.client.ApiVersion;
@@ -24,7 +24,7 @@ class DirectoryCountTest {
         cluster.put("/d/own/k", "");
         Credentials user = cluster.addUser("u", "/d/own/");
         cluster.enableAuth();
-        ClusterAccess access = ClusterAccess.of(cluster.endpoints())
+        ConnectionSettings access = ConnectionSettings.of(cluster.endpoints())
                 .in(kit.environment())
                 .with(ApiVersion.V3)
                 .as(user, Accounts.UNKNOWN);

@@ -9,7 +9,7 @@ import io.e3fx.app.changes.ChangesViewModel;
 import io.e3fx.app.changes.TasksViewModel;
 import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxMailbox;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Session;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -132,7 +132,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void whatChangedBetweenPlanAndRunIsLeftOnBothSides(ApiVersion api) {
+    void keepsSourcesAndTargetsChangedAfterPlanning(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         set("/a/l", "1");
@@ -161,7 +161,7 @@ abstract class OperationsIT {
     }
 
     @Test
-    void theTimeToLiveIsRefreshedWithoutAnEventAndTakenAway() throws Exception {
+    void refreshesTtlSilentlyAndRemovesIt() throws Exception {
         other.set("/a/k", "v", new Ttl.Seconds(100));
         try (var watch = other.stream(Watch.subtree(Key.of("/a")))) {
             KeyNode read = other.get("/a/k").value();
@@ -183,7 +183,7 @@ abstract class OperationsIT {
     }
 
     @Test
-    void theTimeOfADirectoryIsSetRefreshedAndTakenAway() throws Exception {
+    void setsRefreshesAndRemovesDirectoryTtl() throws Exception {
         keys.write(new DirectoryWrite.Create(Key.of("/a"), Ttl.NONE));
         keys.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(100)));
         assertThat(other.get("/a").value().ttl()).isPresent();
@@ -196,7 +196,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void aMemberThatIsGoneEndsTheTaskAndNothingIsRemoved(ApiVersion api) {
+    void stopsWithoutDeletingWhenMemberIsUnreachable(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         Plan plan = plan(Kind.MOVE);
@@ -216,7 +216,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void aMoveIsUndoneAsOneExceptWhatSomeoneHasChangedSince(ApiVersion api) {
+    void undoesMoveExceptConcurrentlyChangedKeys(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         set("/a/l", "2", new Ttl.Seconds(300));
@@ -224,13 +224,13 @@ abstract class OperationsIT {
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
                 new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
-        KeyAccess together = changes.keys().together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         assertThat(new PlanRun(together, plan(Kind.MOVE).with(OnExisting.STOP), LIMITS, clock)
                         .run(new Watcher(_ -> false))
                         .isAllDone())
                 .isTrue();
         set("/b/k", "theirs");
-        changes.takeNext(Journal.Direction.UNDO, undone);
+        changes.undoOrRedoNext(Journal.Direction.UNDO, undone);
         assertThat(undone.reports).hasSize(1);
         assertThat(undone.reports.getFirst().failures())
                 .anySatisfy(failure -> assertThat(failure)
@@ -264,16 +264,16 @@ abstract class OperationsIT {
         Map<String, String> before = values("/a", "/b");
         Undone undone = new Undone();
         for (Function<KeyAccess, Job> operation : operations) {
-            KeyAccess together = changes.keys().together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+            KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
             undone.reports.add(operation.apply(together).run(new Watcher(_ -> false)));
             Map<String, String> after = values("/a", "/b");
             assertThat(after).isNotEqualTo(before);
 
-            changes.takeNext(Journal.Direction.UNDO, undone);
+            changes.undoOrRedoNext(Journal.Direction.UNDO, undone);
             assertThat(values("/a", "/b")).isEqualTo(before);
-            changes.takeNext(Journal.Direction.REDO, undone);
+            changes.undoOrRedoNext(Journal.Direction.REDO, undone);
             assertThat(values("/a", "/b")).isEqualTo(after);
-            changes.takeNext(Journal.Direction.UNDO, undone);
+            changes.undoOrRedoNext(Journal.Direction.UNDO, undone);
             assertThat(read("/a/d/l").expires()).isTrue();
         }
         assertThat(undone.reports).hasSize(12).allMatch(TaskReport::isAllDone);
@@ -288,9 +288,9 @@ abstract class OperationsIT {
         Duration hour = Duration.ofHours(1);
 
         changeTtl(new TtlRun.Change.To(hour), TtlRun.Notice.TELL);
-        changeTtl(new TtlRun.Change.Longer(hour), TtlRun.Notice.QUIET);
+        changeTtl(new TtlRun.Change.Extend(hour), TtlRun.Notice.QUIET);
         assertThat(read("/a/l").ttl().orElseThrow()).isGreaterThan(hour);
-        changeTtl(new TtlRun.Change.Forever(), TtlRun.Notice.TELL);
+        changeTtl(new TtlRun.Change.Remove(), TtlRun.Notice.TELL);
 
         assertThat(read("/a/k").expires()).isFalse();
         assertThat(values("/a")).isEqualTo(Map.of("/a/k", "1", "/a/l", "2"));
@@ -319,13 +319,13 @@ abstract class OperationsIT {
                 Session cut = session(Endpoint.parseList(proxy.url()), api)) {
             proxy.connect(member.orElseThrow().port());
             proxy.interceptRequests(bytes -> bytes.contains("saved") && sent.incrementAndGet() == 1
-                    ? CuttableProxy.Fate.DROP
-                    : CuttableProxy.Fate.FORWARD);
+                    ? CuttableProxy.ProxyAction.DROP
+                    : CuttableProxy.ProxyAction.FORWARD);
             proxy.dropResponseIf(() -> values("/a").containsValue("saved") && !wasLost.getAndSet(true));
             KeyNode shown = cut.keys().read(Key.of("/a/k")).node().orElseThrow();
 
             assertThat(cut.keys()
-                            .persistent(() -> false)
+                            .withRetries(() -> false)
                             .save(shown.key(), Bytes.of("saved"), Ttl.NONE, shown.modRevision()))
                     .isInstanceOfSatisfying(
                             WriteOutcome.Applied.class,
@@ -373,32 +373,32 @@ abstract class OperationsIT {
         return values;
     }
 
-    private static final class Undone implements ChangesViewModel.Talk {
+    private static final class Undone implements ChangesViewModel.Prompts {
         private final List<TaskReport> reports = new ArrayList<>();
 
         @Override
-        public void askAboutLostBytes(List<Key> damaged, Runnable goOn) {
+        public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
             throw new AssertionError("no value is damaged");
         }
 
         @Override
-        public void tell(Journal.Direction direction, JournalEntry entry, TaskReport report) {
+        public void showResult(Journal.Direction direction, JournalEntry entry, TaskReport report) {
             reports.add(report);
         }
 
         @Override
-        public void tellBusy() {
+        public void showBusy() {
             throw new AssertionError("nothing else is under way");
         }
 
         @Override
-        public void tellNothing(Journal.Direction direction) {
+        public void showNothingToDo(Journal.Direction direction) {
             throw new AssertionError("there is something to undo");
         }
     }
 
     private Session session(List<Endpoint> endpoints, ApiVersion api) {
-        return new Session(ClusterAccess.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {});
+        return new Session(ConnectionSettings.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {});
     }
 
     private Plan plan(Kind kind) {

@@ -75,7 +75,7 @@ class OutgoingFilesTest {
     @Test
     void writesNothingForOversizedLossyOrMissingKeys() throws Exception {
         cluster.use(ApiVersion.V2);
-        cluster.putMany(OutgoingFiles.MOST.maxNodes() + 1, number -> "/many/" + number, "1");
+        cluster.putMany(OutgoingFiles.BOUNDS.maxNodes() + 1, number -> "/many/" + number, "1");
         cluster.put("/lost", "\ufffd");
         assertThat(write("/many")).isEmpty();
         assertThat(write("/lost")).isEmpty();

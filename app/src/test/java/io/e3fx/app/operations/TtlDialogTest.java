@@ -8,7 +8,7 @@ import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.FxMailbox;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.keyspace.plan.TtlRun;
 import io.e3fx.launcher.client.Environment;
@@ -39,7 +39,7 @@ class TtlDialogTest {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new ProblemTexts(texts::get),
+                new FailureMessages(texts::get),
                 Environment.SYSTEM,
                 new Drafts(Path.of("target", "drafts"), background),
                 new ValueChoices());
@@ -56,26 +56,26 @@ class TtlDialogTest {
     }
 
     @Test
-    void aTimeIsTypedAndSet(FxRobot robot) {
+    void setsTypedTtl(FxRobot robot) {
         robot.clickOn("#ttl-dialog-time").write("2 h").push(KeyCode.SHORTCUT, KeyCode.ENTER);
         assertThat(decided).containsExactly(new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.TELL);
     }
 
     @Test
-    void whatIsLeftIsExtendedWithoutWakingWatchers(FxRobot robot) {
+    void extendsTtlWithoutNotifyingWatchers(FxRobot robot) {
         robot.clickOn("#ttl-dialog-extend").clickOn("#ttl-dialog-quiet");
         robot.clickOn("#ttl-dialog-time").write("90").clickOn("#dialog-action");
-        assertThat(decided).containsExactly(new TtlRun.Change.Longer(Duration.ofSeconds(90)), TtlRun.Notice.QUIET);
+        assertThat(decided).containsExactly(new TtlRun.Change.Extend(Duration.ofSeconds(90)), TtlRun.Notice.QUIET);
     }
 
     @Test
-    void theTimeIsRemovedWithoutTypingAnything(FxRobot robot) {
+    void removesTtlWithoutInput(FxRobot robot) {
         robot.clickOn("#ttl-dialog-remove").clickOn("#dialog-action");
-        assertThat(decided).containsExactly(new TtlRun.Change.Forever(), TtlRun.Notice.TELL);
+        assertThat(decided).containsExactly(new TtlRun.Change.Remove(), TtlRun.Notice.TELL);
     }
 
     @Test
-    void whatIsNoTimeIsSaidAndNothingIsDone(FxRobot robot) {
+    void rejectsInvalidTtl(FxRobot robot) {
         robot.clickOn("#ttl-dialog-time").write("soon").push(KeyCode.SHORTCUT, KeyCode.ENTER);
         assertThat(decided).isEmpty();
         assertThat(robot.lookup("#dialog-problem").queryLabeled().getText()).isNotEmpty();

@@ -6,7 +6,7 @@ import io.e3fx.app.operations.WriteForm.Fault;
 import io.e3fx.app.operations.WriteForm.Flag;
 import io.e3fx.app.operations.WriteForm.Method;
 import io.e3fx.app.operations.WriteForm.PrevExist;
-import io.e3fx.app.operations.WriteForm.Reading;
+import io.e3fx.app.operations.WriteForm.Parsed;
 import io.e3fx.app.terminal.RequestText;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.launcher.client.Endpoint;
@@ -19,7 +19,7 @@ class WriteFormTest {
     private static final RequestText TEXT = new RequestText(Endpoint.parse("http://h:1"));
 
     @Test
-    void eachFormIsTheRequestThatItsParametersMean() {
+    void mapsParametersToRequests() {
         assertThat(curl(Method.PUT, "", "", "", PrevExist.ANY))
                 .isEqualTo("curl -L http://h:1/v2/keys/k -XPUT -d value=v");
         assertThat(curl(Method.PUT, "60", "", "", PrevExist.FALSE))
@@ -42,7 +42,7 @@ class WriteFormTest {
     }
 
     @Test
-    void whatTheApiWouldIgnoreOrRefuseIsSaidBefore() {
+    void rejectsInvalidOrIgnoredParameters() {
         assertThat(fault("/", "", "", PrevExist.ANY)).isEqualTo(Fault.ROOT);
         assertThat(fault("/k", "soon", "", PrevExist.ANY)).isEqualTo(Fault.TTL);
         assertThat(fault("/k", "", "0", PrevExist.ANY)).isEqualTo(Fault.PREV_INDEX);
@@ -54,14 +54,14 @@ class WriteFormTest {
 
     private static String curl(
             Method method, String ttl, String prevIndex, String prevValue, PrevExist prevExist, Flag... flags) {
-        Reading reading =
+        Parsed reading =
                 new WriteForm(method, Key.of("/k"), "v", ttl, prevIndex, prevValue, prevExist, Set.of(flags)).read();
-        return TEXT.curl(KeyRequests.of(((Reading.Ready) reading).write()));
+        return TEXT.curl(KeyRequests.of(((Parsed.Ready) reading).write()));
     }
 
     private static Fault fault(String key, String ttl, String prevIndex, PrevExist prevExist, Flag... flags) {
-        Reading reading =
+        Parsed reading =
                 new WriteForm(Method.PUT, Key.of(key), "v", ttl, prevIndex, "", prevExist, Set.of(flags)).read();
-        return ((Reading.Wrong) reading).fault();
+        return ((Parsed.Invalid) reading).fault();
     }
 }

@@ -13,7 +13,7 @@ class MarkedKeysTest {
     private final List<List<String>> remembered = new ArrayList<>();
 
     @Test
-    void aMarkIsKeptUntilItIsTakenAway() {
+    void savesMarkUntilRemoved() {
         marked.open(
                 List.of(Key.of("/old")),
                 keys -> remembered.add(keys.stream().map(Key::toString).toList()));
@@ -25,7 +25,7 @@ class MarkedKeysTest {
     }
 
     @Test
-    void whatIsMarkedBeforeTheClusterIsKnownIsKeptToo() {
+    void savesMarksMadeBeforeClusterIsIdentified() {
         marked.toggle(Key.of("/early"));
         marked.open(
                 List.of(Key.of("/old")),
@@ -34,8 +34,8 @@ class MarkedKeysTest {
     }
 
     @Test
-    void thereIsAnEnd() {
-        for (int number = 0; number < MarkedKeys.MOST; number++) {
+    void limitsNumberOfMarks() {
+        for (int number = 0; number < MarkedKeys.MAX_MARKS; number++) {
             assertThat(marked.toggle(Key.of("/" + number))).isTrue();
         }
         assertThat(marked.toggle(Key.of("/more"))).isFalse();

@@ -22,7 +22,7 @@ import org.testfx.framework.junit5.Start;
 class ToolPanesTest {
 
     private final Region content = new StackPane();
-    private final Region remark = new Region();
+    private final Region note = new Region();
     private BorderPane page;
     private ToolPanes panes;
 
@@ -46,23 +46,23 @@ class ToolPanesTest {
         });
         double top = cards.localToScene(0, 0).getY();
         robot.interact(() -> {
-            remark.setMinHeight(60);
-            panes.addBanner(remark);
+            note.setMinHeight(60);
+            panes.addBanner(note);
             page.layout();
         });
-        assertThat(remark.getScene()).isNotNull();
+        assertThat(note.getScene()).isNotNull();
         assertThat(cards.localToScene(0, 0).getY()).isEqualTo(top);
     }
 
     @Test
-    void anOpenPaneIsAsHighAsBeforeWhenRemarksAboveHaveComeAndGone(FxRobot robot) {
+    void openPaneKeepsHeightAfterBannersAppearAndDisappear(FxRobot robot) {
         robot.interact(() -> panes.open("test"));
         double height = height();
         for (int i = 0; i < 3; i++) {
             // The main area has enough spare height only for the small banner.
-            showRemark(robot, 10);
+            showBanner(robot, 10);
             assertThat(height()).isCloseTo(height, within(1.0));
-            showRemark(robot, 90);
+            showBanner(robot, 90);
             assertThat(height()).isLessThan(height);
             robot.interact(() -> page.setTop(null));
             assertThat(height()).isCloseTo(height, within(1.0));
@@ -71,7 +71,7 @@ class ToolPanesTest {
 
     /** A workspace that replaces another one, as after enabling authentication, gets a command before its first layout. */
     @Test
-    void aPaneThatIsOpenedBeforeTheFirstLayoutLeavesTheDividersAboveItAlone(FxRobot robot) {
+    void openingPaneBeforeFirstLayoutKeepsOtherDividers(FxRobot robot) {
         Region details = new StackPane();
         robot.interact(() -> {
             Region tree = new StackPane();
@@ -97,28 +97,28 @@ class ToolPanesTest {
     void aBannerDoesNotMoveTheTabsOfTheClusterPage(FxRobot robot) {
         robot.interact(() -> {
             panes.addClusterSection("section", "Section", new StackPane());
-            panes.addBanner(remark);
+            panes.addBanner(note);
             panes.open("section");
             page.applyCss();
             page.layout();
             Node tab = panes.lookup("#section-section");
             double y = tab.localToScene(0, 0).getY();
 
-            remark.setMinHeight(50);
+            note.setMinHeight(50);
             page.layout();
-            assertThat(remark.getHeight()).isEqualTo(50);
+            assertThat(note.getHeight()).isEqualTo(50);
             assertThat(tab.localToScene(0, 0).getY()).isEqualTo(y);
 
             panes.showKeys();
             assertThat(tab.getScene()).isNull();
-            assertThat(remark.getScene()).isNotNull();
+            assertThat(note.getScene()).isNotNull();
         });
     }
 
-    private void showRemark(FxRobot robot, double height) {
+    private void showBanner(FxRobot robot, double height) {
         robot.interact(() -> {
-            remark.setMinHeight(height);
-            page.setTop(remark);
+            note.setMinHeight(height);
+            page.setTop(note);
         });
     }
 

@@ -23,7 +23,7 @@ class RequestsViewModelTest {
     }
 
     @Test
-    void questionsToMembersAreHiddenUntilTheyAreAskedFor() {
+    void hidesPollsByDefault() {
         model.accept(List.of(poll(1), action(2, "/a"), poll(3)));
         assertThat(paths()).containsExactly("/v2/keys/a");
         model.showsPollsProperty().set(true);
@@ -31,7 +31,7 @@ class RequestsViewModelTest {
     }
 
     @Test
-    void theFilterLooksIntoPathStatusAndMember() {
+    void filterMatchesPathStatusAndMember() {
         model.accept(List.of(action(1, "/a"), action(2, "/b")));
         model.filterProperty().set("KEYS/B");
         assertThat(paths()).containsExactly("/v2/keys/b");
@@ -44,7 +44,7 @@ class RequestsViewModelTest {
     }
 
     @Test
-    void whileItIsPausedNothingMovesAndNothingIsLost() {
+    void pauseFreezesListWithoutLosingRequests() {
         model.accept(List.of(action(1, "/a")));
         model.pausedProperty().set(true);
         model.accept(List.of(action(2, "/b")));
@@ -54,7 +54,7 @@ class RequestsViewModelTest {
     }
 
     @Test
-    void whileNobodyLooksNothingIsSortedAndNothingIsLost() {
+    void defersUpdatesWhileHiddenWithoutLosingRequests() {
         model.watchedProperty().set(false);
         model.accept(List.of(action(1, "/a")));
         assertThat(paths()).isEmpty();
@@ -63,7 +63,7 @@ class RequestsViewModelTest {
     }
 
     @Test
-    void clearedIsEmpty() {
+    void clearEmptiesList() {
         model.accept(List.of(action(1, "/a")));
         model.clear();
         model.accept(List.of(action(2, "/b")));

@@ -28,30 +28,30 @@ class PathNamesTest {
         keys.put("/app/date", "");
         keys.put("/app/other", "");
         keys.put("/apple", "");
-        assertThat(names().beginning("/ap")).containsExactly("/app/", "/apple");
-        assertThat(names().beginning("app")).containsExactly("/app/", "/apple");
-        assertThat(names().beginning("/app/DAT")).containsExactly("/app/data/", "/app/date");
-        assertThat(names().beginning("/app/data/")).containsExactly("/app/data/one");
-        assertThat(names().beginning("/gone/x")).isEmpty();
+        assertThat(names().startingWith("/ap")).containsExactly("/app/", "/apple");
+        assertThat(names().startingWith("app")).containsExactly("/app/", "/apple");
+        assertThat(names().startingWith("/app/DAT")).containsExactly("/app/data/", "/app/date");
+        assertThat(names().startingWith("/app/data/")).containsExactly("/app/data/one");
+        assertThat(names().startingWith("/gone/x")).isEmpty();
     }
 
     @Test
     void completesV3KeysWithoutLeadingSlash() {
         keys.put("plain", "");
         keys.put("/plan", "");
-        assertThat(names().beginning("pla")).containsExactly("/plan", "plain");
+        assertThat(names().startingWith("pla")).containsExactly("/plan", "plain");
         keys.put("/app/date", "");
-        assertThat(names().beginning("app/d")).containsExactly("/app/date");
+        assertThat(names().startingWith("app/d")).containsExactly("/app/date");
     }
 
     @Test
     void limitsSuggestions() {
-        keys.putMany(2 * PathNames.MOST, number -> "/many/" + number, "");
-        assertThat(names().beginning("/many/")).hasSize(PathNames.MOST);
+        keys.putMany(2 * PathNames.MAX_NAMES, number -> "/many/" + number, "");
+        assertThat(names().startingWith("/many/")).hasSize(PathNames.MAX_NAMES);
     }
 
     @Test
-    void thePaletteLooksUpOnlyPathsAndOnlyTheStartOfALargeDirectory() {
+    void paletteLooksUpOnlyPathsAndLimitsLargeListings() {
         keys.putMany(PathNames.MAX_LISTED, number -> "/many/a" + number, "");
         keys.put("/many/z", "");
         assertThat(names().matching("many", Key.ROOT, List.of(Key.of("/how-many"))))

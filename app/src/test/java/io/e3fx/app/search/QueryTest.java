@@ -60,7 +60,7 @@ class QueryTest {
     }
 
     @Test
-    void aNameIsFoundByItselfAndNotAgainInAllThatIsBelowIt() {
+    void nameMatchExcludesDescendants() {
         Query config = words("CONFIG", Place.NAMES);
         assertThat(config.hit(directory("/app/config"))).isPresent();
         assertThat(config.hit(key("/app/config/url", "config"))).isEmpty();
@@ -73,7 +73,7 @@ class QueryTest {
     }
 
     @Test
-    void ofAValueThePartIsShownThatWasLookedFor() {
+    void excerptShowsMatchingPartOfValue() {
         Query port = words("port", Place.NAMES_AND_VALUES);
         assertThat(excerpt(port, key("/db", "host=a\nport=5432\nuser=b"))).contains("\u2026 port=5432 user=b");
         assertThat(excerpt(port, key("/db", "x".repeat(500) + "port=1")))
@@ -85,7 +85,7 @@ class QueryTest {
     }
 
     @Test
-    void whatIsChosenMustHoldToo() {
+    void appliesSelectedFilters() {
         KeyNode soon = node("/a", Optional.of("v"), Optional.of(Duration.ofMinutes(5)), 50);
         KeyNode stays = key("/b", "x".repeat(1024));
         Query timed = choices(Lifetime.LIMITED, Size.ANY, Change.ANY);
@@ -109,7 +109,7 @@ class QueryTest {
     }
 
     @Test
-    void anExpressionThatNeverEndsNamesTheKey() {
+    void regexTimeoutReportsKey() {
         Query slow = expression("(a|a)*\\1c", Place.VALUES);
         assertThatThrownBy(() -> slow.hit(key("/slow", "a".repeat(60) + "b")))
                 .isInstanceOf(Query.TooSlowException.class)

@@ -26,11 +26,11 @@ public record SearchDriver(List<Key> keys, boolean hasUnreadable) {
                 Key.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, Query.Place.VALUES, choices);
         List<Key> keys = new ArrayList<>();
         Search search = new Search(input.query(Key.SLASH, 0), news -> {
-            if (news instanceof Search.News.Found(Hit hit)) {
+            if (news instanceof Search.Update.Found(Hit hit)) {
                 keys.add(hit.key());
             }
         });
         var end = ReportedFailure.require(Search.End.Done.class, search.run(store, Key.ROOT));
-        return new SearchDriver(keys, end.refusedCount() > 0);
+        return new SearchDriver(keys, end.deniedCount() > 0);
     }
 }

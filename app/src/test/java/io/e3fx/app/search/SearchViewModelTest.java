@@ -79,7 +79,7 @@ class SearchViewModelTest {
         deliverHits();
         assertThat(found()).containsExactlyInAnyOrder("/a/b/c/deep", "/a/needle");
         assertThat(model.stateProperty().get()).isEqualTo(new State.Ended(new End.Done(0)));
-        assertThat(model.lookedProperty().get()).isEqualTo(7);
+        assertThat(model.scannedProperty().get()).isEqualTo(7);
 
         model.search(form("/a/b", "needle"));
         assertThat(model.hits()).isEmpty();
@@ -90,10 +90,10 @@ class SearchViewModelTest {
 
     @Test
     void limitsHits() {
-        keys.putMany(Search.MOST_HITS + 1, number -> "/many/" + number, "");
+        keys.putMany(Search.MAX_HITS + 1, number -> "/many/" + number, "");
         model.search(form("/many", ""));
         deliverHits();
-        assertThat(model.hits()).hasSize(Search.MOST_HITS);
+        assertThat(model.hits()).hasSize(Search.MAX_HITS);
         assertThat(model.stateProperty().get()).isEqualTo(new State.Ended(new End.Full()));
     }
 
@@ -150,6 +150,6 @@ class SearchViewModelTest {
     @Test
     void reportsInvalidExpression() {
         model.search(new SearchInput(Key.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
-        assertThat(model.stateProperty().get()).isInstanceOf(State.Wrong.class);
+        assertThat(model.stateProperty().get()).isInstanceOf(State.InvalidPattern.class);
     }
 }

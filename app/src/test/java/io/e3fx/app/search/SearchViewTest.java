@@ -6,7 +6,7 @@ import io.e3fx.app.fx.Background;
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.session.WatchUpdate;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Key;
@@ -51,7 +51,7 @@ class SearchViewTest implements SearchView.Actions {
         Texts texts = Texts.load();
         SearchViewModel model = new SearchViewModel(
                 keys, Key.ROOT, '/', new Background(kit.clock().executor("test"), FxExtension.mailbox(kit.clock())));
-        view = new SearchView(model, texts, new ProblemTexts(texts::get), this, kit.clock());
+        view = new SearchView(model, texts, new FailureMessages(texts::get), this, kit.clock());
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();
     }
@@ -63,7 +63,7 @@ class SearchViewTest implements SearchView.Actions {
 
     @Test
     void opensCopiesAndDeletesHits(FxRobot robot) {
-        robot.interact(() -> view.ask(Key.ROOT));
+        robot.interact(() -> view.prompt(Key.ROOT));
         robot.write("port").push(KeyCode.ENTER);
         deliverHits();
         assertThat(listed(robot)).hasSize(3);
@@ -80,7 +80,7 @@ class SearchViewTest implements SearchView.Actions {
 
     @Test
     void widensSearchFromDirectoryToAllKeys(FxRobot robot) {
-        robot.interact(() -> view.ask(Key.of("/web")));
+        robot.interact(() -> view.prompt(Key.of("/web")));
         robot.write("port").push(KeyCode.ENTER);
         deliverHits();
         assertThat(listed(robot)).hasSize(1);
@@ -95,7 +95,7 @@ class SearchViewTest implements SearchView.Actions {
         put("/late", 3_000);
         put("/soon", 60);
         put("/tomorrow", 80_000);
-        robot.interact(view::searchEnding);
+        robot.interact(view::searchExpiring);
         deliverHits();
         assertThat(listed(robot)).containsExactly("/soon", "/late");
         robot.interact(() -> table(robot).getSelectionModel().select(0));
@@ -154,22 +154,22 @@ class SearchViewTest implements SearchView.Actions {
     }
 
     @Override
-    public void delete(List<Key> chosen) {
-        done.add("delete " + chosen);
+    public void delete(List<Key> selected) {
+        done.add("delete " + selected);
     }
 
     @Override
-    public void extend(List<Key> chosen, Duration more) {
-        done.add("extend " + chosen + " " + more);
+    public void extend(List<Key> selected, Duration more) {
+        done.add("extend " + selected + " " + more);
     }
 
     @Override
-    public void keepForever(List<Key> chosen) {
-        done.add("keep " + chosen);
+    public void removeTtl(List<Key> selected) {
+        done.add("keep " + selected);
     }
 
     @Override
-    public void changeTime(List<Key> chosen) {
-        done.add("time " + chosen);
+    public void changeTtl(List<Key> selected) {
+        done.add("time " + selected);
     }
 }

@@ -14,18 +14,18 @@ class ClusterLeasesTest {
 
     @Test
     @Timeout(20)
-    void aClusterOutOfReachIsWaitedForAndALeaseThatHasEndedEndsTheRenewals() throws Exception {
-        cluster.loseAnswers(1);
+    void keepAliveSurvivesOutageAndStopsWhenLeaseIsGone() throws Exception {
+        cluster.loseResponses(1);
         assertThatCode(() -> cluster.leases().keepAlive(7)).doesNotThrowAnyException();
     }
 
     @Test
-    void moreThanAPersonReadsAreLeftOutAndCounted() throws Exception {
-        for (long id = 1; id <= ClusterLeases.MOST + 5; id++) {
+    void omitsAndCountsLeasesBeyondLimit() throws Exception {
+        for (long id = 1; id <= ClusterLeases.MAX_LISTED + 5; id++) {
             cluster.put(id, Instant.EPOCH.plus(Duration.ofDays(1)));
         }
         ClusterLeases.Listed listed = cluster.leases().list();
-        assertThat(listed.leases()).hasSize(ClusterLeases.MOST);
-        assertThat(listed.leftOut()).isEqualTo(5);
+        assertThat(listed.leases()).hasSize(ClusterLeases.MAX_LISTED);
+        assertThat(listed.omitted()).isEqualTo(5);
     }
 }

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.session.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.ClusterMaintenance.Outcome;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.Maintenance.Alarm;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,15 +27,15 @@ class ClusterMaintenanceTest {
 
     private final FakeMaintenance members = new FakeMaintenance();
     private final ClusterMaintenance maintenance = new ClusterMaintenance(members, members, members);
-    private final ClusterView cluster = new ClusterView(
+    private final ObservedCluster cluster = new ObservedCluster(
             List.of(
-                    member(1, Standing.LEADER),
-                    member(2, Standing.DOWN),
-                    member(3, Standing.FOLLOWER),
-                    member(4, Standing.FOLLOWER)),
+                    member(1, ObservedState.LEADER),
+                    member(2, ObservedState.DOWN),
+                    member(3, ObservedState.FOLLOWER),
+                    member(4, ObservedState.FOLLOWER)),
             Optional.empty());
-    private final ClusterView connected =
-            new ClusterView(List.of(member(1, Standing.LEADER), member(3, Standing.FOLLOWER)), Optional.empty());
+    private final ObservedCluster connected =
+            new ObservedCluster(List.of(member(1, ObservedState.LEADER), member(3, ObservedState.FOLLOWER)), Optional.empty());
     private final List<Defragmented> done = new ArrayList<>();
 
     @Test
@@ -43,7 +43,7 @@ class ClusterMaintenanceTest {
         members.quotaBytes = OptionalLong.of(500_001);
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE), new Alarm("3", Alarm.Kind.CORRUPT));
 
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Outcome.Disarmed(true));
+        assertThat(maintenance.reclaim(connected, 7, done, cancelledAfter(9))).isEqualTo(new Outcome.Disarmed(true));
 
         assertThat(members.done)
                 .containsExactly("compact 7 at 3", "defragment 3", "compact 7 at 1", "defragment 1", "disarm NOSPACE");
@@ -54,61 +54,61 @@ class ClusterMaintenanceTest {
         members.quotaBytes = OptionalLong.of(500_000);
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE));
 
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9)))
+        assertThat(maintenance.reclaim(connected, 7, done, cancelledAfter(9)))
                 .isEqualTo(new Outcome.OverQuota("etcd1", 500_000, 500_000));
         members.quotaBytes = OptionalLong.empty();
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(1))).isEqualTo(new Outcome.Ended());
+        assertThat(maintenance.reclaim(connected, 7, done, cancelledAfter(1))).isEqualTo(new Outcome.Cancelled());
         assertThat(members.alarms).hasSize(1);
 
-        assertThat(maintenance.reclaim(connected, 7, done, endedAfter(9))).isEqualTo(new Outcome.Disarmed(false));
+        assertThat(maintenance.reclaim(connected, 7, done, cancelledAfter(9))).isEqualTo(new Outcome.Disarmed(false));
     }
 
     @Test
     void reclaimDiscardsNoHistoryIfItCannotFinish() throws Exception {
-        assertThat(maintenance.reclaim(cluster, 7, done, endedAfter(9)))
-                .isEqualTo(new Outcome.Unreachable(List.of(member(2, Standing.DOWN))));
-        members.refuses = true;
-        assertThatThrownBy(() -> maintenance.reclaim(connected, 7, done, endedAfter(9)))
-                .isInstanceOf(RefusedException.class);
+        assertThat(maintenance.reclaim(cluster, 7, done, cancelledAfter(9)))
+                .isEqualTo(new Outcome.Unreachable(List.of(member(2, ObservedState.DOWN))));
+        members.rejects = true;
+        assertThatThrownBy(() -> maintenance.reclaim(connected, 7, done, cancelledAfter(9)))
+                .isInstanceOf(RejectedException.class);
 
         assertThat(members.done).isEmpty();
     }
 
     @Test
-    void theLeaderIsDefragmentedLastAndWhoIsDownNotAtAll() throws Exception {
-        assertThat(maintenance.defragment(cluster, done, endedAfter(9))).isEqualTo(new Outcome.Done());
+    void defragmentsLeaderLastAndSkipsDownMembers() throws Exception {
+        assertThat(maintenance.defragment(cluster, done, cancelledAfter(9))).isEqualTo(new Outcome.Done());
         assertThat(members.done).containsExactly("defragment 3", "defragment 4", "defragment 1");
         assertThat(done).contains(new Defragmented("etcd3", 20_000_000, 500_000));
     }
 
     @Test
-    void defragmentingEndsBetweenMembers() throws Exception {
-        assertThat(maintenance.defragment(cluster, done, endedAfter(1))).isEqualTo(new Outcome.Ended());
+    void cancelsDefragmentationBetweenMembers() throws Exception {
+        assertThat(maintenance.defragment(cluster, done, cancelledAfter(1))).isEqualTo(new Outcome.Cancelled());
         assertThat(members.done).containsExactly("defragment 3");
     }
 
     @Test
-    void whoMayNotAskIsToldSo() {
-        members.refuses = true;
-        ClusterMaintenance.Overview overview = maintenance.look(cluster);
-        assertThat(overview.isRefused()).isTrue();
-        assertThat(overview.members()).hasSize(4).allMatch(told -> told.status().isEmpty());
-        assertThatThrownBy(() -> maintenance.compact(3)).isInstanceOf(RefusedException.class);
+    void reportsPermissionDenied() {
+        members.rejects = true;
+        ClusterMaintenance.Overview overview = maintenance.readOverview(cluster);
+        assertThat(overview.isRejected()).isTrue();
+        assertThat(overview.members()).hasSize(4).allMatch(reported -> reported.status().isEmpty());
+        assertThatThrownBy(() -> maintenance.compact(3)).isInstanceOf(RejectedException.class);
     }
 
     @Test
     void everyOperationSkipsLearnersAndMembersWithoutALeader(@TempDir Path folder) throws Exception {
-        ClusterView awkward = view(
-                member(1, Standing.ISOLATED),
-                learner(2, Standing.FOLLOWER),
-                member(3, Standing.UNREACHABLE),
-                member(4, Standing.LEADER),
-                member(5, Standing.FOLLOWER));
+        ObservedCluster awkward = view(
+                member(1, ObservedState.ISOLATED),
+                learner(2, ObservedState.FOLLOWER),
+                member(3, ObservedState.UNREACHABLE),
+                member(4, ObservedState.LEADER),
+                member(5, ObservedState.FOLLOWER));
 
-        assertThat(maintenance.defragment(awkward, done, endedAfter(9))).isEqualTo(new Outcome.Done());
-        assertThat(maintenance.snapshot(awkward, folder.resolve("a.db"), endedAfter(9)))
+        assertThat(maintenance.defragment(awkward, done, cancelledAfter(9))).isEqualTo(new Outcome.Done());
+        assertThat(maintenance.snapshot(awkward, folder.resolve("a.db"), cancelledAfter(9)))
                 .isInstanceOf(Outcome.Saved.class);
-        for (MemberView next : awkward.members()) {
+        for (ObservedMember next : awkward.members()) {
             maintenance.moveLeader(awkward, next);
         }
 
@@ -118,7 +118,7 @@ class ClusterMaintenanceTest {
     @Test
     void reclaimDoesNotWaitForALearner() throws Exception {
         assertThat(maintenance.reclaim(
-                        view(member(1, Standing.LEADER), learner(2, Standing.DOWN)), 7, done, endedAfter(9)))
+                        view(member(1, ObservedState.LEADER), learner(2, ObservedState.DOWN)), 7, done, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Done());
         assertThat(members.done).containsExactly("compact 7 at 1", "defragment 1");
     }
@@ -129,7 +129,7 @@ class ClusterMaintenanceTest {
         members.partitioned = Set.of(3);
         members.revisions.put(4, 21L);
 
-        assertThat(maintenance.snapshot(cluster, file, endedAfter(9)))
+        assertThat(maintenance.snapshot(cluster, file, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Saved(file, "etcd1", 22, true));
         assertThat(members.done).containsExactly("snapshot 4", "snapshot 1");
     }
@@ -139,55 +139,55 @@ class ClusterMaintenanceTest {
         Path file = folder.resolve("a.db");
         members.revision = OptionalLong.empty();
         members.revisions.put(2, 19L);
-        ClusterView leaderless =
-                view(member(1, Standing.LEADERLESS, 17, false), member(2, Standing.LEADERLESS, 19, false));
+        ObservedCluster leaderless =
+                view(member(1, ObservedState.LEADERLESS, 17, false), member(2, ObservedState.LEADERLESS, 19, false));
 
-        assertThat(maintenance.snapshot(leaderless, file, endedAfter(9)))
+        assertThat(maintenance.snapshot(leaderless, file, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Saved(file, "etcd2", 19, false));
     }
 
     @Test
     void onlyAVerifiedSnapshotReplacesTheFile(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("a.db"), "before");
-        assertThat(maintenance.snapshot(connected, file, endedAfter(1))).isEqualTo(new Outcome.Ended());
+        assertThat(maintenance.snapshot(connected, file, cancelledAfter(1))).isEqualTo(new Outcome.Cancelled());
         members.revision = OptionalLong.of(23);
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9)))
+        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Outdated("etcd1", 22, 23));
         members.revision = OptionalLong.of(22);
         members.transfer = bytes -> Arrays.copyOf(bytes, bytes.length - 32);
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Outcome.Corrupt.class);
+        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9))).isInstanceOf(Outcome.Corrupt.class);
         members.transfer = bytes -> {
             bytes[bytes.length - 1]++;
             return bytes;
         };
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9))).isInstanceOf(Outcome.Corrupt.class);
-        members.refuses = true;
-        assertThatThrownBy(() -> maintenance.snapshot(connected, file, endedAfter(9)))
-                .isInstanceOf(RefusedException.class);
+        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9))).isInstanceOf(Outcome.Corrupt.class);
+        members.rejects = true;
+        assertThatThrownBy(() -> maintenance.snapshot(connected, file, cancelledAfter(9)))
+                .isInstanceOf(RejectedException.class);
         assertThat(file).hasContent("before");
 
-        members.refuses = false;
+        members.rejects = false;
         members.transfer = bytes -> bytes;
-        assertThat(maintenance.snapshot(connected, file, endedAfter(9)))
+        assertThat(maintenance.snapshot(connected, file, cancelledAfter(9)))
                 .isEqualTo(new Outcome.Saved(file, "etcd3", 22, true));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactly(file);
         }
-        assertThat(maintenance.snapshot(connected, folder.resolve("no/a.db"), endedAfter(9)))
+        assertThat(maintenance.snapshot(connected, folder.resolve("no/a.db"), cancelledAfter(9)))
                 .isInstanceOf(Outcome.NotWritten.class);
     }
 
-    private static ClusterView view(MemberView... members) {
-        return new ClusterView(List.of(members), Optional.empty());
+    private static ObservedCluster view(ObservedMember... members) {
+        return new ObservedCluster(List.of(members), Optional.empty());
     }
 
     /** Returns a monitor that cancels after the given number of steps. */
-    private static Monitor endedAfter(int steps) {
+    private static Monitor cancelledAfter(int steps) {
         return new Monitor() {
             private int count;
 
             @Override
-            public boolean isEnded() {
+            public boolean isCancelled() {
                 return count >= steps;
             }
 

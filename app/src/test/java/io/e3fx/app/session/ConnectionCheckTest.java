@@ -43,7 +43,7 @@ class ConnectionCheckTest {
     @TempDir
     Path folder;
 
-    private final List<CheckResult> told = new ArrayList<>();
+    private final List<CheckResult> reported = new ArrayList<>();
     private HttpServer server;
 
     /** Loads the HTTP and TLS classes of both sides, which would otherwise count against the first test's timeout. */
@@ -69,61 +69,61 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void aHostThatIsUnknownFailsAtItsName() throws Exception {
-        CheckResult result = check(ClusterAccess.of(Endpoint.parseList("http://no-such-host.invalid:1")));
+    void unknownHostFailsDnsStep() throws Exception {
+        CheckResult result = check(ConnectionSettings.of(Endpoint.parseList("http://no-such-host.invalid:1")));
         assertThat(result.failure()).contains(new ConnectionFinding.UnknownHost("no-such-host.invalid"));
         assertThat(result.step(CheckStep.TCP)).isEmpty();
         assertThat(result.next()).isEmpty();
     }
 
     @Test
-    void aPortThatNobodyListensAtFailsAtTheConnection() throws Exception {
+    void closedPortFailsTcpStep() throws Exception {
         int port;
         try (ServerSocket socket = new ServerSocket(0)) {
             port = socket.getLocalPort();
         }
-        CheckResult result = check(ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:" + port)));
+        CheckResult result = check(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:" + port)));
         assertThat(result.failure()).contains(new ConnectionFinding.Refused("127.0.0.1:" + port));
     }
 
     @Test
-    void aMemberThatIsAsItShouldBePassesAllSteps() throws Exception {
+    void healthyMemberPassesAllSteps() throws Exception {
         start(plain());
         serve(Map.of());
-        CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
+        CheckResult result = check(ConnectionSettings.of(List.of(endpoint("http"))));
         assertThat(result.isUsable()).isTrue();
-        assertThat(result.step(CheckStep.TLS)).contains(new CheckResult.Step.LeftOut());
-        assertThat(told).hasSize(CheckStep.values().length);
+        assertThat(result.step(CheckStep.TLS)).contains(new CheckResult.Step.Skipped());
+        assertThat(reported).hasSize(CheckStep.values().length);
         assertThat(result.steps().values()).noneMatch(step -> step instanceof CheckResult.Step.Warned);
     }
 
     @Test
-    void aPlainServerWhereTlsWasMeantIsToldSo() throws Exception {
+    void reportsPlaintextServerAtHttpsUrl() throws Exception {
         start(plain());
         serve(Map.of());
-        assertThat(check(ClusterAccess.of(List.of(endpoint("https")))).failure())
+        assertThat(check(ConnectionSettings.of(List.of(endpoint("https")))).failure())
                 .contains(new ConnectionFinding.PlainServer("127.0.0.1:" + port()));
     }
 
     @Test
-    void aServerThatWantsTlsIsToldSo() throws Exception {
+    void reportsTlsServerAtHttpUrl() throws Exception {
         start(secure(keyStore("ip:127.0.0.1", 0, 10), false));
         serve(Map.of());
-        CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
+        CheckResult result = check(ConnectionSettings.of(List.of(endpoint("http"))));
         assertThat(result.failure()).contains(new ConnectionFinding.TlsServer("127.0.0.1:" + port()));
         assertThat(result.step(CheckStep.TCP).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
     }
 
     @Test
-    void aCertificateThatNobodyVouchesForIsToldWithItsIssuer() throws Exception {
+    void reportsIssuerOfUntrustedCertificate() throws Exception {
         start(secure(keyStore("ip:127.0.0.1", 0, 10), false));
         serve(Map.of());
-        assertThat(check(ClusterAccess.of(List.of(endpoint("https")))).failure())
+        assertThat(check(ConnectionSettings.of(List.of(endpoint("https")))).failure())
                 .contains(new ConnectionFinding.Untrusted("CN=our test"));
     }
 
     @Test
-    void aCertificateOfTheRightNameThatIsTrustedPasses() throws Exception {
+    void acceptsTrustedCertificateWithMatchingName() throws Exception {
         KeyStore keys = keyStore("ip:127.0.0.1", 0, 10);
         start(secure(keys, false));
         serve(Map.of());
@@ -133,25 +133,25 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void aCertificateOfAnotherNameIsToldWithItsNames() throws Exception {
+    void reportsCertificateNamesOnHostnameMismatch() throws Exception {
         KeyStore keys = keyStore("dns:etcd.example.org", 0, 10);
         start(secure(keys, false));
         serve(Map.of());
         assertThat(check(trusting(keys)).failure())
-                .contains(new ConnectionFinding.OtherName("127.0.0.1", List.of("etcd.example.org")));
+                .contains(new ConnectionFinding.HostnameMismatch("127.0.0.1", List.of("etcd.example.org")));
     }
 
     @Test
-    void aCertificateWhoseTimeIsOverIsToldWithItsEnd() throws Exception {
+    void reportsExpiredCertificateWithDate() throws Exception {
         KeyStore keys = keyStore("ip:127.0.0.1", -20, 10);
         start(secure(keys, false));
         serve(Map.of());
-        assertThat(check(ClusterAccess.of(List.of(endpoint("https")))).failure())
+        assertThat(check(ConnectionSettings.of(List.of(endpoint("https")))).failure())
                 .hasValueSatisfying(finding -> assertThat(finding).isInstanceOf(ConnectionFinding.Expired.class));
     }
 
     @Test
-    void aServerThatWantsACertificateOfTheClientIsToldSo() throws Exception {
+    void reportsMissingClientCertificate() throws Exception {
         KeyStore keys = keyStore("ip:127.0.0.1", 0, 10);
         start(secure(keys, true));
         serve(Map.of());
@@ -159,11 +159,11 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void namesAProxyThatForwardsOnlyHttp1() throws Exception {
+    void reportsHttp1OnlyProxy() throws Exception {
         start(plain());
-        answer(Map.of(), "/version", "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
+        respond(Map.of(), "/version", "{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
 
-        CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
+        CheckResult result = check(ConnectionSettings.of(List.of(endpoint("http"))));
 
         assertThat(result.failure()).contains(new ConnectionFinding.NoGrpc("3.5.30"));
         assertThat(result.step(CheckStep.VERSION).orElseThrow()).isInstanceOf(CheckResult.Step.Passed.class);
@@ -175,7 +175,7 @@ class ConnectionCheckTest {
         serve(Map.of());
         Endpoint down = Endpoint.parse("127.0.0.1:" + FreePorts.next());
 
-        CheckResult result = check(ClusterAccess.of(List.of(down, endpoint("http"))));
+        CheckResult result = check(ConnectionSettings.of(List.of(down, endpoint("http"))));
 
         assertThat(result.isUsable()).as("%s", result).isTrue();
         assertThat(result.steps().values()).noneMatch(step -> step instanceof CheckResult.Step.Warned);
@@ -186,7 +186,7 @@ class ConnectionCheckTest {
         start(secure(keyStore("ip:127.0.0.1", 0, 10), false));
         Endpoint down = Endpoint.parse("127.0.0.1:" + FreePorts.next());
 
-        CheckResult result = check(ClusterAccess.of(List.of(down, endpoint("https"))));
+        CheckResult result = check(ConnectionSettings.of(List.of(down, endpoint("https"))));
 
         assertThat(result.step(CheckStep.TLS)).containsInstanceOf(CheckResult.Step.Failed.class);
         assertThat(result.failure())
@@ -198,19 +198,19 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void aServerThatIsNoEtcdIsToldSo() throws Exception {
+    void reportsNonEtcdServer() throws Exception {
         start(plain());
-        assertThat(check(ClusterAccess.of(List.of(endpoint("http")))).failure())
+        assertThat(check(ConnectionSettings.of(List.of(endpoint("http")))).failure())
                 .hasValueSatisfying(finding -> assertThat(finding).isInstanceOf(ConnectionFinding.NotEtcd.class));
     }
 
     @Test
-    void aClusterThatAsksForAUserIsToldSoAndAWrongOneToo() throws Exception {
+    void reportsMissingOrWrongCredentials() throws Exception {
         start(plain());
         serve(Map.of("/v2/keys/", 401));
-        ClusterAccess nobody = ClusterAccess.of(List.of(endpoint("http")));
+        ConnectionSettings nobody = ConnectionSettings.of(List.of(endpoint("http")));
         assertThat(check(nobody).failure()).contains(new ConnectionFinding.NeedsUser());
-        ClusterAccess somebody = new ClusterAccess(
+        ConnectionSettings somebody = new ConnectionSettings(
                 nobody.endpoints(), Optional.of(new Credentials("ada", "x")), Optional.empty(), AddressMap.NONE);
         assertThat(check(somebody).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
     }
@@ -220,20 +220,20 @@ class ConnectionCheckTest {
         start(plain());
         serve(Map.of(), "http://127.0.0.1:1");
 
-        assertThat(check(ClusterAccess.of(List.of(endpoint("http")))).step(CheckStep.MEMBERS))
+        assertThat(check(ConnectionSettings.of(List.of(endpoint("http")))).step(CheckStep.MEMBERS))
                 .containsInstanceOf(CheckResult.Step.Passed.class);
     }
 
     @Test
-    void suggestsAMappingForAMemberThatIsOutOfReach() throws Exception {
+    void suggestsMappingForUnreachableMember() throws Exception {
         start(plain());
         serve(Map.of());
         server.removeContext("/v2/members");
-        answer(Map.of(), "/v2/members", """
+        respond(Map.of(), "/v2/members", """
                 {"members":[{"id":"a1","name":"one","peerURLs":["http://one:2380"],"clientURLs":["http://0.0.0.0:1"]},
                 {"id":"b2","name":"two","peerURLs":["http://two:2380"],"clientURLs":["http://0.0.0.0:1"]}]}""");
 
-        CheckResult result = check(ClusterAccess.of(List.of(endpoint("http"))));
+        CheckResult result = check(ConnectionSettings.of(List.of(endpoint("http"))));
 
         assertThat(result.isUsable()).isTrue();
         assertThat(result.step(CheckStep.MEMBERS).orElseThrow())
@@ -245,9 +245,9 @@ class ConnectionCheckTest {
                                                 "two", Endpoint.parse("0.0.0.0:1"), Endpoint.parse("127.0.0.1:1"))))));
     }
 
-    private CheckResult check(ClusterAccess access) throws InterruptedException {
-        told.clear();
-        return new ConnectionCheck(access, InstantSource.system(), told::add, LIMIT).run();
+    private CheckResult check(ConnectionSettings access) throws InterruptedException {
+        reported.clear();
+        return new ConnectionCheck(access, InstantSource.system(), reported::add, LIMIT).run();
     }
 
     private void start(HttpServer made) {
@@ -270,21 +270,21 @@ class ConnectionCheckTest {
     }
 
     private void serve(Map<String, Integer> statuses, String advertised) {
-        answer(statuses, "/version", "{\"etcdserver\":\"2.3.8\",\"etcdcluster\":\"2.3.0\"}");
-        answer(statuses, "/v2/keys/", "");
-        answer(
+        respond(statuses, "/version", "{\"etcdserver\":\"2.3.8\",\"etcdcluster\":\"2.3.0\"}");
+        respond(statuses, "/v2/keys/", "");
+        respond(
                 statuses,
                 "/v2/members",
                 "{\"members\":[{\"id\":\"a1\",\"name\":\"one\",\"peerURLs\":[\"http://127.0.0.1:2\"],\"clientURLs\":[\""
                         + advertised
                         + "\"]}]}");
-        answer(
+        respond(
                 statuses,
                 "/v2/stats/self",
                 "{\"name\":\"one\",\"id\":\"a1\",\"state\":\"StateLeader\",\"startTime\":\"2026-01-01T00:00:00Z\",\"leaderInfo\":{\"leader\":\"a1\",\"uptime\":\"1s\",\"startTime\":\"2026-01-01T00:00:00Z\"},\"recvAppendRequestCnt\":0,\"sendAppendRequestCnt\":0}");
     }
 
-    private void answer(Map<String, Integer> statuses, String path, String body) {
+    private void respond(Map<String, Integer> statuses, String path, String body) {
         server.createContext(path, exchange -> {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -319,14 +319,14 @@ class ConnectionCheckTest {
         return server;
     }
 
-    private ClusterAccess trusting(KeyStore keys) throws Exception {
+    private ConnectionSettings trusting(KeyStore keys) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust(keys).getTrustManagers(), null);
         TlsFiles none = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty());
-        return new ClusterAccess(
+        return new ConnectionSettings(
                 List.of(endpoint("https")),
                 Optional.empty(),
-                Optional.of(new ClusterAccess.Tls(none, context, Optional.empty(), Optional.empty())),
+                Optional.of(new ConnectionSettings.Tls(none, context, Optional.empty(), Optional.empty())),
                 AddressMap.NONE);
     }
 
@@ -366,8 +366,8 @@ class ConnectionCheckTest {
                         .toList())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(made.waitFor()).as(said).isZero();
+        String output = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(made.waitFor()).as(output).isZero();
         KeyStore keys = KeyStore.getInstance("PKCS12");
         try (var in = Files.newInputStream(file)) {
             keys.load(in, PASSWORD);

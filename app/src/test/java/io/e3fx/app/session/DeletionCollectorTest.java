@@ -16,7 +16,7 @@ class DeletionCollectorTest {
     private DeletionCollector collector = new DeletionCollector(4, 1000);
 
     @Test
-    void keysAreGroupedByRevisionNewestFirstWhateverTheOrderOfRanges() {
+    void groupsUnorderedEventsByRevisionNewestFirst() {
         delete(7, "/d/b", "/d/a");
         delete(3, "/e");
         delete(7, "/d");
@@ -34,7 +34,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void overTheLimitOnlyTheOldestListedDeletionIsIncompleteAndCountsWhatItLacks() {
+    void truncatesOnlyOldestDeletionAndCountsOmittedKeys() {
         delete(2, "/old");
         delete(3, "/a", "/b", "/c");
         delete(4, "/x", "/y", "/z");
@@ -62,7 +62,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void aFilterCountsWhatItExcludes() {
+    void filterCountsExcludedKeys() {
         delete(2, "/d/Apple", "/d/pear", "plain");
         Deletion deletion = collector.deletions().getFirst();
         assertThat(deletion.commonPrefix()).isEqualTo(Bytes.EMPTY);

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Permission;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
 import java.util.List;
@@ -46,18 +46,18 @@ public final class FakeAccounts implements AccountAccess {
     }
 
     @Override
-    public synchronized void apply(AccountChange change) throws RefusedException {
+    public synchronized void apply(AccountChange change) throws RejectedException {
         switch (change) {
             case AccountChange.Enable() -> {
                 if (!users.getOrDefault(Role.ROOT, new TreeSet<>()).contains(Role.ROOT)) {
-                    throw refusal("root user does not have root role");
+                    throw rejection("root user does not have root role");
                 }
                 isOn = true;
             }
             case AccountChange.Disable() -> isOn = false;
             case AccountChange.AddUser(var user) -> {
                 if (users.putIfAbsent(user.user(), new TreeSet<>()) != null) {
-                    throw refusal("user name already exists");
+                    throw rejection("user name already exists");
                 }
             }
             case AccountChange.SetPassword(var user) -> of(user.user());
@@ -66,19 +66,19 @@ public final class FakeAccounts implements AccountAccess {
             case AccountChange.RevokeRole(String user, String role) -> of(user).remove(role);
             case AccountChange.AddRole(String name) -> {
                 if (roles.putIfAbsent(name, List.of()) != null) {
-                    throw refusal("role name already exists");
+                    throw rejection("role name already exists");
                 }
             }
             case AccountChange.RemoveRole(String name) -> {
                 roles.remove(name);
                 users.values().forEach(granted -> granted.remove(name));
             }
-            case AccountChange.Allow(String role, Permission permission) ->
+            case AccountChange.GrantPermission(String role, Permission permission) ->
                 roles.put(
                         role,
                         Stream.concat(others(role, permission), Stream.of(permission))
                                 .toList());
-            case AccountChange.Forbid(String role, Permission permission) ->
+            case AccountChange.RevokePermission(String role, Permission permission) ->
                 roles.put(role, others(role, permission).toList());
         }
     }
@@ -87,15 +87,15 @@ public final class FakeAccounts implements AccountAccess {
         return roles.get(role).stream().filter(one -> !one.keys().equals(permission.keys()));
     }
 
-    private TreeSet<String> of(String user) throws RefusedException {
+    private TreeSet<String> of(String user) throws RejectedException {
         TreeSet<String> granted = users.get(user);
         if (granted == null) {
-            throw refusal("user name not found");
+            throw rejection("user name not found");
         }
         return granted;
     }
 
-    private static RefusedException refusal(String message) {
-        return new RefusedException(EtcdError.of(Reason.REJECTED, 400, message), ENDPOINT);
+    private static RejectedException rejection(String message) {
+        return new RejectedException(EtcdError.of(Reason.REJECTED, 400, message), ENDPOINT);
     }
 }

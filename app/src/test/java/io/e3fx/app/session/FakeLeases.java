@@ -24,7 +24,7 @@ public final class FakeLeases implements LeaseAccess {
             Endpoint.parseList("http://127.0.0.1:1").getFirst();
 
     private final TreeMap<Long, Lease> leases = new TreeMap<>();
-    private int lostAnswers;
+    private int lostResponses;
     private boolean isOld;
 
     public ClusterLeases leases() {
@@ -49,18 +49,18 @@ public final class FakeLeases implements LeaseAccess {
     }
 
     /** Makes the next {@code count} requests fail without a response. */
-    public synchronized void loseAnswers(int count) {
-        lostAnswers = count;
+    public synchronized void loseResponses(int count) {
+        lostResponses = count;
     }
 
     /** Simulates a member older than etcd 3.3, which cannot list leases. */
-    public synchronized void beOld() {
+    public synchronized void simulateOldVersion() {
         isOld = true;
     }
 
     @Override
     public synchronized List<Long> ids() throws EtcdException {
-        answer();
+        respond();
         if (isOld) {
             throw new UnexpectedReplyException(ENDPOINT, 501, "unknown method LeaseLeases");
         }
@@ -69,13 +69,13 @@ public final class FakeLeases implements LeaseAccess {
 
     @Override
     public synchronized Optional<Lease> read(long id) throws EtcdException {
-        answer();
+        respond();
         return Optional.ofNullable(leases.get(id));
     }
 
     @Override
     public synchronized Optional<Lease> ofKey(Key key) throws EtcdException {
-        answer();
+        respond();
         return leases.values().stream()
                 .filter(lease -> lease.keys().contains(key))
                 .findFirst();
@@ -83,7 +83,7 @@ public final class FakeLeases implements LeaseAccess {
 
     @Override
     public synchronized long grant(Duration time) throws EtcdException {
-        answer();
+        respond();
         long id = leases.isEmpty() ? 1 : leases.lastKey() + 1;
         put(id, Instant.EPOCH.plus(time));
         return id;
@@ -91,19 +91,19 @@ public final class FakeLeases implements LeaseAccess {
 
     @Override
     public synchronized Duration renew(long id) throws EtcdException {
-        answer();
+        respond();
         return Optional.ofNullable(leases.get(id)).map(Lease::granted).orElse(Duration.ZERO);
     }
 
     @Override
     public synchronized void revoke(long id) throws EtcdException {
-        answer();
+        respond();
         leases.remove(id);
     }
 
-    private void answer() throws UnavailableException {
-        if (lostAnswers > 0) {
-            lostAnswers--;
+    private void respond() throws UnavailableException {
+        if (lostResponses > 0) {
+            lostResponses--;
             IOException failure = new IOException("not answered");
             throw new UnavailableException(List.of(Attempt.of(ENDPOINT, failure)), failure);
         }

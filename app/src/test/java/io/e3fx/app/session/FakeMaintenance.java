@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Maintenance;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.SnapshotStream;
@@ -35,7 +35,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     public List<Alarm> alarms = List.of();
 
     /** Whether the user's requests are denied. */
-    public boolean refuses;
+    public boolean rejects;
 
     /** The cluster's revision; absent without quorum. */
     public OptionalLong revision = OptionalLong.of(22);
@@ -49,20 +49,20 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     /** Modifies a snapshot in transit. */
     public UnaryOperator<byte[]> transfer = bytes -> bytes;
 
-    public static MemberView learner(int number, MemberView.Standing standing) {
-        return member(number, standing, 10, true);
+    public static ObservedMember learner(int number, ObservedMember.ObservedState observedState) {
+        return member(number, observedState, 10, true);
     }
 
-    public static MemberView member(int number, MemberView.Standing standing) {
-        return member(number, standing, 10, false);
+    public static ObservedMember member(int number, ObservedMember.ObservedState observedState) {
+        return member(number, observedState, 10, false);
     }
 
-    static MemberView member(int number, MemberView.Standing standing, long revision, boolean isLearner) {
-        return new MemberView(
+    static ObservedMember member(int number, ObservedMember.ObservedState observedState, long revision, boolean isLearner) {
+        return new ObservedMember(
                 Integer.toHexString(number),
                 "etcd" + number,
                 Optional.of(URI.create("http://127.0.0.1:" + number)),
-                standing,
+                observedState,
                 OptionalLong.of(2),
                 OptionalLong.of(10),
                 OptionalLong.of(revision),
@@ -110,12 +110,12 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     }
 
     @Override
-    public OptionalLong cached(MemberView member) {
+    public OptionalLong cached(ObservedMember member) {
         return quotaBytes;
     }
 
     @Override
-    public OptionalLong read(MemberView member) {
+    public OptionalLong read(ObservedMember member) {
         return quotaBytes;
     }
 
@@ -139,7 +139,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     }
 
     @Override
-    public void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException {
+    public void snapshot(Endpoint member, ChunkSink parts) throws EtcdException, IOException {
         check();
         done.add("snapshot " + member.port());
         long stored = revisions.getOrDefault(member.port(), 22L);
@@ -147,14 +147,14 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
         byte[] bytes = transfer.apply(
                 new SnapshotStream(new SnapshotInfo(stored, stored, List.of(), auth, 1, 1, "3.5.0"), List.of())
                         .readAllBytes());
-        if (parts.take(Arrays.copyOf(bytes, 2), bytes.length - 2)) {
-            parts.take(Arrays.copyOfRange(bytes, 2, bytes.length), 0);
+        if (parts.accept(Arrays.copyOf(bytes, 2), bytes.length - 2)) {
+            parts.accept(Arrays.copyOfRange(bytes, 2, bytes.length), 0);
         }
     }
 
     private void check() throws EtcdException {
-        if (refuses) {
-            throw new RefusedException(
+        if (rejects) {
+            throw new RejectedException(
                     EtcdError.of(Reason.PERMISSION_DENIED, 403, "permission denied"), Endpoint.parse("127.0.0.1:1"));
         }
     }

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -63,7 +63,7 @@ public final class FakeVersions implements PastRevisions {
             public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
                 reads.add(keys.getFirst() + "@" + revision);
                 if (revision < compacted) {
-                    throw new RefusedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));
+                    throw new RejectedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));
                 }
                 return List.of(version(keys.getFirst().text(), revision / 10));
             }

@@ -52,7 +52,7 @@ class KeyspacesTest {
 
     @Test
     void aDisabledV2ApiIsNotProbedAgain() throws Exception {
-        ClusterAccess access = access(MemberFlags.DEFAULT.withoutV2());
+        ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         KeyspaceSession session = open(keyspaces(), access);
         advancePolls(POLL_V3);
         assertThat(requests("/v2/keys")).isEqualTo(3);
@@ -67,7 +67,7 @@ class KeyspacesTest {
 
     @Test
     void onlyTheShownKeyspacePollsTheMembers() throws Exception {
-        ClusterAccess access = access(MemberFlags.DEFAULT);
+        ConnectionSettings access = access(MemberFlags.DEFAULT);
         Keyspaces keyspaces = keyspaces();
         open(keyspaces, access);
         open(keyspaces, access.with(ApiVersion.V2));
@@ -82,7 +82,7 @@ class KeyspacesTest {
 
     @Test
     void updatesOfWatchedKeysCauseNoCount() throws Exception {
-        ClusterAccess access = access(MemberFlags.DEFAULT.withoutV2());
+        ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
         put(writer, "/a");
         open(keyspaces(), access);
@@ -100,7 +100,7 @@ class KeyspacesTest {
 
     @Test
     void aCountIsRepeatedOnlyAfterAChangeAndAPause() throws Exception {
-        ClusterAccess access = access(MemberFlags.DEFAULT.withoutV2());
+        ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
         RequestLog eachTakesASecond = new RequestLog(LoggedRequest.Origin.POLL, kit.clock(), request -> {
             now = now.plusSeconds(1);
@@ -122,7 +122,7 @@ class KeyspacesTest {
 
     @Test
     void aV2CountStopsAtItsLimits() throws Exception {
-        ClusterAccess access = access(MemberFlags.DEFAULT).with(ApiVersion.V2);
+        ConnectionSettings access = access(MemberFlags.DEFAULT).with(ApiVersion.V2);
         ClusterClient client = client(access);
         for (int i = 0; i < 50; i++) {
             put(client, "/d" + i + "/k");
@@ -131,7 +131,7 @@ class KeyspacesTest {
         put(client, "/d50/k");
         assertThat(client.count(access.start()).value()).isEqualTo(new KeyCount(50, Precision.AT_LEAST));
 
-        ClusterAccess flat = access.startingAt(Key.of("/d0"));
+        ConnectionSettings flat = access.startingAt(Key.of("/d0"));
         for (int i = 1; i < 1000; i++) {
             put(client, "/d0/k" + i);
         }
@@ -141,8 +141,8 @@ class KeyspacesTest {
     }
 
     @Test
-    void aLimitedUserIsShownTheCountOfTheReadableKeys() throws Exception {
-        ClusterAccess access = access(MemberFlags.DEFAULT);
+    void countsOnlyReadableKeysForRestrictedUser() throws Exception {
+        ConnectionSettings access = access(MemberFlags.DEFAULT);
         ClusterClient admin = client(access);
         put(admin, "/app/a");
         put(admin, "/other/b");
@@ -154,7 +154,7 @@ class KeyspacesTest {
                 new AccountChange.GrantRole("root", "root"),
                 new AccountChange.AddUser(ann),
                 new AccountChange.AddRole("app"),
-                new AccountChange.Allow("app", app),
+                new AccountChange.GrantPermission("app", app),
                 new AccountChange.GrantRole("ann", "app"),
                 new AccountChange.Enable())) {
             admin.accounts().apply(change);
@@ -170,13 +170,13 @@ class KeyspacesTest {
         return closeLater(new Keyspaces(next -> counts = next, kit.clock()));
     }
 
-    private KeyspaceSession open(Keyspaces keyspaces, ClusterAccess access) {
+    private KeyspaceSession open(Keyspaces keyspaces, ConnectionSettings access) {
         KeyspaceSession session = closeLater(keyspaces.opener(access).open(_ -> {}, _ -> {}, sent::add));
         session.start();
         return session;
     }
 
-    private ClusterClient client(ClusterAccess access) {
+    private ClusterClient client(ConnectionSettings access) {
         return closeLater(Clients.open(access, access.anyCluster()));
     }
 
@@ -205,8 +205,8 @@ class KeyspacesTest {
                 .count();
     }
 
-    private ClusterAccess access(MemberFlags flags) {
-        return ClusterAccess.of(kit.cluster(1, flags).endpoints())
+    private ConnectionSettings access(MemberFlags flags) {
+        return ConnectionSettings.of(kit.cluster(1, flags).endpoints())
                 .in(kit.environment())
                 .with(ApiVersion.V3);
     }

@@ -43,7 +43,7 @@ public final class KitKeys extends RecordedKeys {
     private final TestKit kit;
     private final TestCluster cluster;
 
-    private ClusterAccess access;
+    private ConnectionSettings access;
     private ClusterClient client;
     private ClusterClient otherClient;
     private KeyAccess keys;
@@ -57,7 +57,7 @@ public final class KitKeys extends RecordedKeys {
 
     /** Switches to the keyspace of this API. Call it first in a test. */
     public void use(ApiVersion api) {
-        access = ClusterAccess.of(cluster.endpoints()).with(api).in(kit.environment());
+        access = ConnectionSettings.of(cluster.endpoints()).with(api).in(kit.environment());
 
         client = Clients.open(access, access.options());
         keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
@@ -81,7 +81,7 @@ public final class KitKeys extends RecordedKeys {
         return cluster.traffic();
     }
 
-    public ClusterAccess access() {
+    public ConnectionSettings access() {
         return access;
     }
 

@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.WriteOutcome;
@@ -50,7 +50,7 @@ class KubernetesGuardSamplingTest {
     @BeforeEach
     void connect() {
         session = new Session(
-                ClusterAccess.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3),
+                ConnectionSettings.of(cluster.endpoints()).in(kit.environment()).with(ApiVersion.V3),
                 _ -> {},
                 _ -> {},
                 _ -> requestCount.incrementAndGet());
@@ -98,7 +98,7 @@ class KubernetesGuardSamplingTest {
         Optional<String> body = Optional.of("{\"key\":\"" + Bytes.of("/k/s").base64() + "\"}");
 
         assertThatThrownBy(() -> sender.run(RawRequest.parse("POST", "/v3/kv/deleterange", body)))
-                .isEqualTo(new RefusedException(EtcdError.READ_ONLY));
+                .isEqualTo(new RejectedException(EtcdError.READ_ONLY));
         assertThat(sender.run(RawRequest.parse("POST", "/v3/kv/range", body))
                         .reply()
                         .isSuccess())
@@ -111,7 +111,7 @@ class KubernetesGuardSamplingTest {
 
     @Test
     void importIsNotStoppedByItsOwnObjects() throws Exception {
-        KeyAccess task = keys.persistent(() -> false);
+        KeyAccess task = keys.withRetries(() -> false);
         assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.read(Key.of("/k/a")).node()).isPresent();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
@@ -25,27 +25,27 @@ import org.junit.jupiter.api.io.TempDir;
 /** A session on real etcd behind a mapped port. */
 class MemberAddressesIT {
 
-    private final BlockingQueue<ClusterView> views = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ObservedCluster> views = new LinkedBlockingQueue<>();
 
     /** The server at the advertised URL has the same cluster and member ID, as a twin cluster does. */
     @Test
     @Timeout(120)
-    void usesOnlyTheEnteredAddressAlsoWhileItIsDown(@TempDir Path folder) throws Exception {
+    void usesOnlyEnteredAddressEvenWhileItIsDown(@TempDir Path folder) throws Exception {
         try (OneMember member = OneMember.ofEtcd(folder).awaitServing();
                 CuttableProxy mapping = new CuttableProxy()) {
             mapping.connect(member.port());
             Endpoint entered = Endpoint.parse(mapping.url());
-            ClusterAccess access = ClusterAccess.of(List.of(entered)).with(ApiVersion.V3);
+            ConnectionSettings access = ConnectionSettings.of(List.of(entered)).with(ApiVersion.V3);
             try (Session session = new Session(access, _ -> {}, views::add, _ -> {})) {
                 session.start();
 
-                MemberView leader = await(Standing.LEADER);
+                ObservedMember leader = await(ObservedState.LEADER);
                 assertThat(leader.clientUrl()).contains(entered.uri());
                 assertThat(leader.status()).isPresent();
                 assertThat(leader.route().kind()).isEqualTo(MemberRoute.Kind.ENTERED);
 
                 mapping.cut();
-                assertThat(await(Standing.DOWN).clientUrl()).contains(entered.uri());
+                assertThat(await(ObservedState.DOWN).clientUrl()).contains(entered.uri());
                 assertThat(session.endpoints()).containsExactly(entered);
                 assertThat(session.writeProbe().orElseThrow().endpoints()).containsExactly(entered);
             }
@@ -54,7 +54,7 @@ class MemberAddressesIT {
 
     @Test
     @Timeout(120)
-    void aTwinIsToldFromASecondAddressByItsRevision(@TempDir Path folder) throws Exception {
+    void distinguishesTwinClusterFromSecondAddressByRevision(@TempDir Path folder) throws Exception {
         try (OneMember member = OneMember.ofEtcd(folder.resolve("member")).awaitServing();
                 OneMember twin = member.twin(folder.resolve("twin")).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(twin.url()), ClientOptions.defaults())) {
@@ -70,10 +70,10 @@ class MemberAddressesIT {
         }
     }
 
-    private MemberView await(Standing standing) throws InterruptedException {
+    private ObservedMember await(ObservedState observedState) throws InterruptedException {
         while (true) {
-            for (MemberView member : views.take().members()) {
-                if (member.standing() == standing) {
+            for (ObservedMember member : views.take().members()) {
+                if (member.observedState() == observedState) {
                     return member;
                 }
             }

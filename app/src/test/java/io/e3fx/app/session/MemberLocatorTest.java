@@ -181,8 +181,8 @@ class MemberLocatorTest {
         return new MemberLocator(access(entered), this::probe, this::check);
     }
 
-    private static ClusterAccess access(String entered) {
-        return ClusterAccess.of(Endpoint.parseList(entered));
+    private static ConnectionSettings access(String entered) {
+        return ConnectionSettings.of(Endpoint.parseList(entered));
     }
 
     private Optional<Response> probe(Endpoint address) {

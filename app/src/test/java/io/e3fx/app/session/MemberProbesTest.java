@@ -3,7 +3,7 @@ package io.e3fx.app.session;
 import static io.e3fx.app.session.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.RequestListener;
 import io.e3fx.launcher.usage.Space;
@@ -19,7 +19,7 @@ class MemberProbesTest {
 
     /** Its members report no status and have no TLS, so a probe sends nothing. */
     private final MemberProbes probes = new MemberProbes(
-            ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:1")),
+            ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")),
             RequestListener.NONE,
             probe -> {
                 probeCount++;
@@ -40,20 +40,20 @@ class MemberProbesTest {
     }
 
     @Test
-    void aMemberIsProbedEveryQuarterOfAnHourAndAfterARestart() {
+    void probesEvery15MinutesAndAfterRestart() {
         for (int second = 0; second < 1000; second++) {
-            poll(Standing.LEADER);
+            poll(ObservedState.LEADER);
         }
         assertThat(probeCount).isEqualTo(2);
 
-        poll(Standing.DOWN);
-        poll(Standing.LEADER);
-        poll(Standing.LEADER);
+        poll(ObservedState.DOWN);
+        poll(ObservedState.LEADER);
+        poll(ObservedState.LEADER);
         assertThat(probeCount).isEqualTo(3);
     }
 
-    private void poll(Standing standing) {
+    private void poll(ObservedState observedState) {
         now = now.plusSeconds(1);
-        probes.refresh(new ClusterView(List.of(member(1, standing)), Optional.empty()));
+        probes.refresh(new ObservedCluster(List.of(member(1, observedState)), Optional.empty()));
     }
 }

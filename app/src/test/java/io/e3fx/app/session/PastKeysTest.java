@@ -20,7 +20,7 @@ class PastKeysTest {
     private Optional<KeyNode> now = Optional.empty();
 
     @Test
-    void whatIsThereAgainIsNotDeleted() throws Exception {
+    void omitsRecreatedKeysFromDeletions() throws Exception {
         deleted("/d/a", 2);
         deleted("/d/b", 3);
         history.add(new Event(Action.CREATE, node("/d/a", "new", 4), Optional.empty()));
@@ -29,7 +29,7 @@ class PastKeysTest {
     }
 
     @Test
-    void ofVeryManyTheNewestAreKept() throws Exception {
+    void keepsNewestChangesAtLimit() throws Exception {
         for (int i = 0; i < PastKeys.MAX_DELETED_KEYS; i++) {
             deleted("/d/" + i, i + 2);
         }
@@ -44,23 +44,23 @@ class PastKeysTest {
     }
 
     @Test
-    void theVersionThatTheHistoryBeginsWithIsAmongThem() throws Exception {
+    void includesVersionAtStartOfHistory() throws Exception {
         history.add(new Event(Action.SET, node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
         assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("2", "1");
     }
 
     @Test
-    void aKeyThatWasNotChangedSinceHasOneVersion() throws Exception {
+    void unchangedKeyHasOneVersion() throws Exception {
         now = Optional.of(node("/k", "only", 4));
         assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("only");
     }
 
     private PastKeys found(long compacted) {
-        KeyHistory told = (_, _, _, sink) -> {
+        KeyHistory stubHistory = (_, _, _, sink) -> {
             history.forEach(sink);
             return new KeyHistory.Coverage(compacted + 1, 10, compacted > 0, true);
         };
-        return new PastKeys(new OneKey(), told);
+        return new PastKeys(new OneKey(), stubHistory);
     }
 
     private void deleted(String key, long index) {

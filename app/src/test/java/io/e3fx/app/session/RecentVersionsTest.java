@@ -18,7 +18,7 @@ class RecentVersionsTest {
     }
 
     @Test
-    void aNewKeyAndItsObservedWritesCostNone() throws InterruptedException {
+    void newKeyAndObservedWritesNeedNoReads() throws InterruptedException {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1))
                 .then(past.version("/a", 2))
                 .complete(past);
@@ -28,14 +28,14 @@ class RecentVersionsTest {
     }
 
     @Test
-    void aMissedWriteOrAnotherKeyLeavesNoGap() {
+    void startsOverAfterMissedWriteOrForAnotherKey() {
         RecentVersions first = RecentVersions.of(past.version("/a", 1));
         assertThat(first.then(past.version("/a", 3))).isEqualTo(RecentVersions.of(past.version("/a", 3)));
         assertThat(first.then(past.version("/b", 2))).isEqualTo(RecentVersions.of(past.version("/b", 2)));
     }
 
     @Test
-    void aCompactionEndsTheList() throws InterruptedException {
+    void stopsAtCompactedRevision() throws InterruptedException {
         past.compact(25);
         RecentVersions recent = RecentVersions.of(past.version("/a", 3)).complete(past);
         assertThat(recent.versions()).extracting(KeyNode::version).containsExactly(3L, 2L);
@@ -43,7 +43,7 @@ class RecentVersionsTest {
     }
 
     @Test
-    void largeValuesEndItEarly() throws InterruptedException {
+    void stopsEarlyForLargeValues() throws InterruptedException {
         FakeVersions large = new FakeVersions(600_000);
         assertThat(RecentVersions.of(large.version("/a", 9)).complete(large).end())
                 .isEqualTo(RecentVersions.End.LIMIT);

@@ -104,8 +104,8 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isCancelled) {
-        KeyAccess persistent = delegate().persistent(isCancelled);
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
+        KeyAccess persistent = delegate().withRetries(isCancelled);
         return new RecordedKeys(this) {
             @Override
             KeyAccess delegate() {

@@ -22,7 +22,7 @@ class RequestLogTest {
     private final RequestLog log = new RequestLog(LoggedRequest.Origin.ACTION, () -> NOW, logged::add);
 
     @Test
-    void aRequestIsKeptWithItsStatusMemberAndTime() {
+    void logsStatusEndpointAndTime() {
         log.ended(exchange("PUT", "/v2/keys/a%20b?prevIndex=3", Optional.of("value=1")));
         LoggedRequest request = logged.getFirst();
         assertThat(request.request())
@@ -34,20 +34,20 @@ class RequestLogTest {
     }
 
     @Test
-    void watchesAreToldApart() {
+    void classifiesWatches() {
         log.ended(exchange("GET", "/v2/keys/?wait=true&stream=true", Optional.empty()));
         assertThat(logged.getFirst().origin()).isEqualTo(LoggedRequest.Origin.WATCH);
     }
 
     @Test
-    void ofTheV3ApiTheKeyIsNamed() {
+    void showsKeyOfV3Request() {
         String body = "{\"compare\":[{\"key\":\"L2EgYg==\"}]}";
         log.ended(exchange("POST", "/v3/kv/txn", Optional.of(body)));
         assertThat(logged.getFirst().target()).isEqualTo("/v3/kv/txn /a b");
     }
 
     @Test
-    void questionsWhoAnswersAreToldApart() {
+    void classifiesQuorumChecksAsPolls() {
         String body = "{\"key\":\"AA==\",\"keys_only\":true}";
         log.ended(exchange("POST", "/v3/kv/range", Optional.of(body)));
         log.ended(exchange("GET", "/v2/keys/_e3fx?quorum=true", Optional.empty()));
@@ -55,45 +55,45 @@ class RequestLogTest {
     }
 
     @Test
-    void thePasswordOfAUserIsNotKeptAndTheRequestNotRepeatable() {
+    void masksPasswordAndMarksRequestNotRepeatable() {
         log.ended(exchange("PUT", "/v2/auth/users/u", Optional.of("{\"user\":\"u\",\"password\":\"secret\"}")));
         assertThat(logged.getFirst().toString()).doesNotContain("secret");
         assertThat(logged.getFirst().isRepeatable()).isFalse();
     }
 
     @Test
-    void aBodyThatIsTooLargeIsLeftOut() {
-        log.ended(exchange("PUT", "/v2/keys/a", Optional.of("value=" + "x".repeat(RequestLog.LONGEST_BODY))));
+    void omitsOversizedBody() {
+        log.ended(exchange("PUT", "/v2/keys/a", Optional.of("value=" + "x".repeat(RequestLog.MAX_BODY_LENGTH))));
         assertThat(logged.getFirst().request().body()).isEmpty();
         assertThat(logged.getFirst().isRepeatable()).isFalse();
     }
 
     @Test
-    void theRingKeepsTheNewestAndPollsDoNotPushOutWhatSomebodyDid() {
+    void ringKeepsNewestAndPollsDoNotEvictActions() {
         RequestRing ring = new RequestRing();
         ring.addAll(List.of(request(LoggedRequest.Origin.ACTION, 0, "first")));
-        for (int i = 1; i <= RequestRing.MOST_POLLS + 5; i++) {
+        for (int i = 1; i <= RequestRing.MAX_POLLS + 5; i++) {
             ring.addAll(List.of(request(LoggedRequest.Origin.POLL, i, "")));
         }
         assertThat(ring.actions()).hasSize(1);
-        assertThat(ring.all()).hasSize(RequestRing.MOST_POLLS + 1);
+        assertThat(ring.all()).hasSize(RequestRing.MAX_POLLS + 1);
         assertThat(ring.all().getLast().origin()).isEqualTo(LoggedRequest.Origin.ACTION);
-        for (int i = 0; i < RequestRing.MOST; i++) {
+        for (int i = 0; i < RequestRing.MAX_ACTIONS; i++) {
             ring.addAll(List.of(request(LoggedRequest.Origin.ACTION, 1000 + i, "n" + i)));
         }
-        assertThat(ring.actions()).hasSize(RequestRing.MOST);
-        assertThat(ring.actions().getFirst().request().bodyText()).contains("value=n" + (RequestRing.MOST - 1));
+        assertThat(ring.actions()).hasSize(RequestRing.MAX_ACTIONS);
+        assertThat(ring.actions().getFirst().request().bodyText()).contains("value=n" + (RequestRing.MAX_ACTIONS - 1));
     }
 
     @Test
-    void theRingHoldsNoMoreThanSoManyCharacters() {
+    void ringLimitsTotalBodySize() {
         RequestRing ring = new RequestRing();
-        String large = "x".repeat(RequestLog.LONGEST_BODY - 100);
+        String large = "x".repeat(RequestLog.MAX_BODY_LENGTH - 100);
         for (int i = 0; i < 100; i++) {
             ring.addAll(List.of(request(LoggedRequest.Origin.ACTION, i, large)));
         }
         long held = ring.actions().stream().mapToLong(LoggedRequest::bodyLength).sum();
-        assertThat(held).isLessThanOrEqualTo(RequestRing.MOST_BODY_CHARACTERS);
+        assertThat(held).isLessThanOrEqualTo(RequestRing.MAX_BODY_CHARACTERS);
         assertThat(ring.actions()).hasSizeGreaterThan(20);
     }
 

@@ -72,7 +72,7 @@ class RollbackDetectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void responseThatAnEventOvertakesIsNotARollback(ApiVersion api) throws Exception {
+    void responseOvertakenByEventIsNotRollback(ApiVersion api) throws Exception {
         long older = put(api);
         ClusterClient client = watch(api);
         Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);

@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WriteOutcome;
 import io.e3fx.launcher.client.http.RawReply;
@@ -42,7 +42,7 @@ class SessionTest {
 
     @AutoClose
     private final Session session =
-            new Session(ClusterAccess.of(cluster.endpoints()).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+            new Session(ConnectionSettings.of(cluster.endpoints()).in(kit.environment()), updates::add, _ -> {}, _ -> {});
 
     @Test
     void reloadsOnConnectAndThenReportsEachChange() throws Exception {
@@ -69,7 +69,7 @@ class SessionTest {
     }
 
     @Test
-    void aSaveComparesTheIndexAndAMissingKeyIsNoFailure() throws Exception {
+    void saveComparesIndexAndMissingKeyIsNotAnError() throws Exception {
         session.start();
         awaitLive();
         KeyAccess keys = session.keys();
@@ -82,7 +82,7 @@ class SessionTest {
         assertThat(keys.create(Key.of("/k/below"), Bytes.of(""), Ttl.NONE))
                 .isInstanceOfSatisfying(
                         WriteOutcome.Rejected.class,
-                        notDone -> assertThat(notDone.failure()).isInstanceOf(RefusedException.class));
+                        notDone -> assertThat(notDone.failure()).isInstanceOf(RejectedException.class));
     }
 
     private long awaitLive() throws InterruptedException {
@@ -107,14 +107,14 @@ class SessionTest {
 
     @Test
     void checkReportsMissingOrWrongCredentials() throws Exception {
-        ClusterAccess nobody = ClusterAccess.of(cluster.endpoints()).in(kit.environment());
+        ConnectionSettings nobody = ConnectionSettings.of(cluster.endpoints()).in(kit.environment());
         session.start();
         awaitLive();
         assertThat(check(nobody).isUsable()).isTrue();
 
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
-        ClusterAccess root = as("root", "pw");
+        ConnectionSettings root = as("root", "pw");
         try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {})) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
@@ -139,7 +139,7 @@ class SessionTest {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
-        ClusterAccess all = as("ada", "s3cret");
+        ConnectionSettings all = as("ada", "s3cret");
         assertThat(check(all).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
         assertThat(check(all.startingAt(Key.of("/app"))).isUsable()).isTrue();
         assertThat(check(all.startingAt(Key.of("/app/none"))).failure())
@@ -182,7 +182,7 @@ class SessionTest {
     void pollExitsQuietlyIfItsRequestsAreInterrupted() throws Exception {
         session.start();
         awaitLive();
-        ClusterAccess access = ClusterAccess.of(cluster.endpoints()).in(kit.environment());
+        ConnectionSettings access = ConnectionSettings.of(cluster.endpoints()).in(kit.environment());
         try (ExecutorService interrupted = Executors.newThreadPerTaskExecutor(task -> new Thread(() -> {
             Thread.currentThread().interrupt();
             task.run();
@@ -204,8 +204,8 @@ class SessionTest {
         }
     }
 
-    private ClusterAccess as(String user, String password) {
-        return new ClusterAccess(
+    private ConnectionSettings as(String user, String password) {
+        return new ConnectionSettings(
                         cluster.endpoints(),
                         Optional.of(new Credentials(user, password)),
                         Optional.empty(),
@@ -213,7 +213,7 @@ class SessionTest {
                 .in(kit.environment());
     }
 
-    private CheckResult check(ClusterAccess access) {
+    private CheckResult check(ConnectionSettings access) {
         return kit.clock().call(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
     }
 

@@ -1,16 +1,16 @@
 package io.e3fx.app.session;
 
-import static io.e3fx.app.session.MemberView.Standing.DOWN;
-import static io.e3fx.app.session.MemberView.Standing.FOLLOWER;
-import static io.e3fx.app.session.MemberView.Standing.LEADER;
-import static io.e3fx.app.session.MemberView.Standing.LEADERLESS;
-import static io.e3fx.app.session.MemberView.Standing.UNREACHABLE;
+import static io.e3fx.app.session.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.app.session.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.app.session.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.app.session.ObservedMember.ObservedState.LEADERLESS;
+import static io.e3fx.app.session.ObservedMember.ObservedState.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.MemberLocator.Location;
 import io.e3fx.app.session.MemberLocator.Round;
 import io.e3fx.app.session.MemberRoute.Kind;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.Endpoint;
 import java.time.Instant;
 import java.util.List;
@@ -40,26 +40,26 @@ class SilentMembersTest {
     void aMemberIsDownOnlyWhenTheLeaderCannotReachItEither() throws Exception {
         lastAddress = Optional.of(Endpoint.parse("b:1"));
         metrics = CONNECTED;
-        assertThat(poll(LEADER, "a").standing()).isEqualTo(UNREACHABLE);
+        assertThat(poll(LEADER, "a").observedState()).isEqualTo(UNREACHABLE);
 
         metrics = DISCONNECTED;
-        MemberView down = poll(LEADER, "a");
-        assertThat(down.standing()).isEqualTo(DOWN);
+        ObservedMember down = poll(LEADER, "a");
+        assertThat(down.observedState()).isEqualTo(DOWN);
         assertThat(down.downSince()).contains(now);
     }
 
     @Test
-    void withoutMetricsOnlyAnAddressThatHasWorkedShowsThatAMemberIsDown() throws Exception {
-        assertThat(poll(LEADER, "a").standing()).isEqualTo(UNREACHABLE);
+    void withoutMetricsMarksMemberDownOnlyIfPreviouslyReachable() throws Exception {
+        assertThat(poll(LEADER, "a").observedState()).isEqualTo(UNREACHABLE);
 
         lastAddress = Optional.of(Endpoint.parse("b:1"));
-        assertThat(poll(LEADER, "a").standing()).isEqualTo(DOWN);
+        assertThat(poll(LEADER, "a").observedState()).isEqualTo(DOWN);
     }
 
     @Test
-    void aFollowerNamesALeaderThatIsOutOfReach() throws Exception {
-        MemberView leader = poll(FOLLOWER, "b");
-        ClusterView view = new ClusterView(List.of(FakeMaintenance.member(1, FOLLOWER), leader), Optional.empty());
+    void identifiesUnreachableLeaderThroughFollower() throws Exception {
+        ObservedMember leader = poll(FOLLOWER, "b");
+        ObservedCluster view = new ObservedCluster(List.of(FakeMaintenance.member(1, FOLLOWER), leader), Optional.empty());
 
         assertThat(view.reportedLeader()).contains(leader);
         assertThat(view.leader()).isEmpty();
@@ -67,23 +67,23 @@ class SilentMembersTest {
     }
 
     @Test
-    void aWitnessWithoutALeaderProvesNothingAboutAMemberThatWasNotProbed() throws Exception {
+    void leaderlessWitnessDoesNotMarkUnprobedMemberDown() throws Exception {
         metrics = DISCONNECTED;
-        assertThat(poll(LEADERLESS, "").standing()).isEqualTo(DOWN);
+        assertThat(poll(LEADERLESS, "").observedState()).isEqualTo(DOWN);
 
         route = Kind.AMBIGUOUS;
-        assertThat(poll(LEADERLESS, "").standing()).isEqualTo(UNREACHABLE);
+        assertThat(poll(LEADERLESS, "").observedState()).isEqualTo(UNREACHABLE);
     }
 
     @Test
-    void anE3fxLeaderShowsAConnectionByItsHeartbeats() throws Exception {
+    void infersConnectionFromE3fxLeaderHeartbeats() throws Exception {
         metrics = ROUND_TRIPS + "5\n";
         assertThat(poll(LEADER, "a").route().report()).isEqualTo(MemberRoute.Report.NONE);
 
         metrics = ROUND_TRIPS + "9\n";
         assertThat(poll(LEADER, "a").route().report()).isEqualTo(MemberRoute.Report.CONNECTED);
         now = now.plusSeconds(1);
-        assertThat(poll(LEADER, "a").standing()).isEqualTo(DOWN);
+        assertThat(poll(LEADER, "a").observedState()).isEqualTo(DOWN);
     }
 
     @Test
@@ -95,14 +95,14 @@ class SilentMembersTest {
         assertThat(readCount).isEqualTo(13);
     }
 
-    private MemberView poll(Standing standing, String leaderId) throws InterruptedException {
+    private ObservedMember poll(ObservedState observedState, String leaderId) throws InterruptedException {
         now = now.plusSeconds(1);
-        MemberView witness = FakeMaintenance.member(1, standing);
+        ObservedMember witness = FakeMaintenance.member(1, observedState);
         Endpoint address = new Endpoint(witness.clientUrl().orElseThrow());
         Location silent = new Location(MemberLocatorTest.member("b", "b", "b:1"), lastAddress, Optional.empty(), route);
         Round round = new Round(
                 List.of(silent), Map.of(address, Optional.of(MemberLocatorTest.response("a", leaderId, address))));
-        return members.describe(List.of(silent), new ClusterView(List.of(witness), Optional.empty()), round)
+        return members.describe(List.of(silent), new ObservedCluster(List.of(witness), Optional.empty()), round)
                 .getFirst();
     }
 }

@@ -53,7 +53,7 @@ public class UnsupportedKeys implements KeyAccess {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isCancelled) {
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
         return this;
     }
 }

@@ -32,35 +32,35 @@ import org.junit.jupiter.api.Test;
 class V2KeysTest {
 
     @Test
-    void aKeyWhoseNameIsNoTextIsNotSaidToBeGone() throws Exception {
+    void doesNotReportNonUtf8KeyAsMissing() throws Exception {
         assertThat(read("/a", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\"}")
                         .node())
                 .isEmpty();
-        assertThat(sentence(() ->
+        assertThat(message(() ->
                         read("/a\uFFFD", "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/a\uFFFD\"}")))
                 .startsWith("Cannot access /a\uFFFD");
     }
 
     @Test
-    void whoMayNotReadIsNotAskedForAPassword() throws Exception {
-        String refusal =
+    void permissionErrorDoesNotAskForPassword() throws Exception {
+        String rejection =
                 "{\"errorCode\":110,\"message\":\"The request requires user authentication\",\"cause\":\"Insufficient credentials\"}";
-        assertThat(sentence(() -> read("/a", refusal)))
+        assertThat(message(() -> read("/a", rejection)))
                 .startsWith("Permission denied")
                 .doesNotContain("password");
     }
 
     @Test
-    void bytesThatTheV2ApiWouldChangeAreNotSent() throws Exception {
+    void doesNotSendBinaryDataToV2() throws Exception {
         Bytes bytes = Bytes.of(new byte[] {(byte) 0xff});
         for (Write write : List.of(
                 Write.put(Key.of("/a"), bytes, Ttl.NONE),
                 new DirectoryWrite.Create(Key.of(bytes, Key.SLASH), Ttl.NONE))) {
-            WriteOutcome result = ask("{}", keys -> keys.write(write));
+            WriteOutcome result = callWithResponse("{}", keys -> keys.write(write));
             assertThat(result)
                     .isInstanceOfSatisfying(
                             WriteOutcome.Rejected.class,
-                            refused -> assertThat(refused.failure().details()).contains("binary keys or values"));
+                            rejected -> assertThat(rejected.failure().details()).contains("binary keys or values"));
         }
     }
 
@@ -86,25 +86,25 @@ class V2KeysTest {
         }
     }
 
-    private static String sentence(ThrowingCallable read) {
-        return new ProblemTexts(Texts.load()::get).apply(catchThrowableOfType(EtcdException.class, read));
+    private static String message(ThrowingCallable read) {
+        return new FailureMessages(Texts.load()::get).apply(catchThrowableOfType(EtcdException.class, read));
     }
 
     /** Reads a key from a server that sends the given response. */
-    private static KeyAccess.Lookup read(String key, String answer) throws Exception {
-        return ask(answer, keys -> keys.read(Key.of(key)));
+    private static KeyAccess.Lookup read(String key, String response) throws Exception {
+        return callWithResponse(response, keys -> keys.read(Key.of(key)));
     }
 
     private interface Call<T> {
         T apply(KeyAccess keys) throws Exception;
     }
 
-    private static <T> T ask(String answer, Call<T> call) throws Exception {
+    private static <T> T callWithResponse(String response, Call<T> call) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            byte[] body = response.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(answer.contains("110") ? 401 : 404, body.length);
+            exchange.sendResponseHeaders(response.contains("110") ? 401 : 404, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });

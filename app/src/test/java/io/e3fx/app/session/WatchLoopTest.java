@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.ClusterIdentity.Rollback;
@@ -46,7 +46,7 @@ class WatchLoopTest {
     void start() throws IOException {
         member = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         member.setExecutor(threads);
-        member.createContext("/v2/keys", this::answer);
+        member.createContext("/v2/keys", this::respond);
         member.start();
         ClusterIdentity cluster = new ClusterIdentity("/", Scheduler.SYSTEM);
         client = new V2Client(
@@ -65,7 +65,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void theFirstConnectionAsksForEverything() throws InterruptedException {
+    void reloadsOnFirstConnection() throws InterruptedException {
         assertThat(next()).isEqualTo(new WatchUpdate.Reload(10));
         assertThat(next())
                 .isInstanceOfSatisfying(
@@ -74,7 +74,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void whatWasMissedIsAskedForEventByEvent() throws InterruptedException {
+    void replaysMissedEvents() throws InterruptedException {
         awaitLive();
         etcdIndex.set(12);
         history.add(event(11));
@@ -87,7 +87,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void aHistoryThatIsNoLongerKeptAsksForEverythingAgain() throws InterruptedException {
+    void reloadsWhenHistoryIsCleared() throws InterruptedException {
         awaitLive();
         etcdIndex.set(20);
         history.add("401");
@@ -98,7 +98,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void moreThanIsWorthAskingForOneByOneAsksForEverything() throws InterruptedException {
+    void reloadsAfterTooManyMissedEvents() throws InterruptedException {
         awaitLive();
         etcdIndex.set(5000);
         loop.restart();
@@ -107,7 +107,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void eachLossIsToldThoughNothingHasChangedInBetween() throws InterruptedException {
+    void reportsEveryDisconnectEvenWithoutChanges() throws InterruptedException {
         awaitLive();
         for (int loss = 0; loss < 2; loss++) {
             loop.restart();
@@ -117,11 +117,11 @@ class WatchLoopTest {
     }
 
     @Test
-    void aMemberThatIsOutOfTouchWithTheLeaderIsLeft() throws InterruptedException {
+    void closesWatchOnPartitionedMember() throws InterruptedException {
         awaitLive();
-        loop.follow(seen(Standing.FOLLOWER));
+        loop.follow(seen(ObservedState.FOLLOWER));
         assertThat(updates).isEmpty();
-        loop.follow(seen(Standing.LEADERLESS));
+        loop.follow(seen(ObservedState.LEADERLESS));
         assertThat(next())
                 .isInstanceOfSatisfying(
                         WatchUpdate.Stale.class,
@@ -138,11 +138,11 @@ class WatchLoopTest {
         assertThat(((WatchUpdate.Stale) next()).problem()).isEqualTo(new RolledBackException(new Rollback(10, 4)));
     }
 
-    private Map<Endpoint, Standing> seen(Standing standing) {
-        return Map.of(client.endpoints().getFirst(), standing);
+    private Map<Endpoint, ObservedState> seen(ObservedState observedState) {
+        return Map.of(client.endpoints().getFirst(), observedState);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.getResponseHeaders().set("X-Etcd-Index", Long.toString(etcdIndex.get()));
         String query = String.valueOf(exchange.getRequestURI().getQuery());
@@ -152,20 +152,20 @@ class WatchLoopTest {
             return;
         }
         if (query.contains("quorum=true")) {
-            answer(exchange, 404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":1}");
+            respond(exchange, 404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":1}");
             return;
         }
-        String told = String.valueOf(history.poll());
-        boolean isCleared = told.equals("401");
-        answer(
+        String reported = String.valueOf(history.poll());
+        boolean isCleared = reported.equals("401");
+        respond(
                 exchange,
                 isCleared ? 400 : 200,
                 isCleared
                         ? "{\"errorCode\":401,\"message\":\"The event in requested index is outdated and cleared\",\"cause\":\"x\",\"index\":20}\n"
-                        : told);
+                        : reported);
     }
 
-    private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, body.length);
         try (OutputStream out = exchange.getResponseBody()) {

@@ -19,39 +19,39 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks every combination of text and background colour in the style sheets. */
 class ContrastTest {
 
-    private static final double LEAST = 4.5;
-    private static final List<String> GROUNDS =
+    private static final double MIN_CONTRAST = 4.5;
+    private static final List<String> BACKGROUNDS =
             List.of("-color-bg-default", "-color-bg-overlay", "-color-bg-subtle", "-color-bg-inset");
-    private static final List<String> CODE_GROUNDS =
+    private static final List<String> CODE_BACKGROUNDS =
             List.of("-color-bg-default", "-color-bg-subtle", "-e3-code-selection", "-color-warning-subtle");
     private static final Map<String, List<String>> PAIRS = Map.ofEntries(
             Map.entry(
                     "-color-fg-default",
-                    concat(GROUNDS, "-color-accent-subtle", "-color-warning-subtle", "-color-danger-subtle")),
-            Map.entry("-color-fg-muted", GROUNDS),
-            Map.entry("-color-fg-subtle", concat(GROUNDS, "-color-accent-subtle", "-color-warning-subtle")),
-            Map.entry("-color-accent-fg", concat(GROUNDS, "-color-accent-subtle")),
-            Map.entry("-color-warning-fg", concat(GROUNDS, "-color-warning-subtle", "-color-accent-subtle")),
-            Map.entry("-color-danger-fg", concat(GROUNDS, "-color-danger-subtle")),
-            Map.entry("-color-success-fg", concat(GROUNDS, "-color-success-subtle")),
+                    concat(BACKGROUNDS, "-color-accent-subtle", "-color-warning-subtle", "-color-danger-subtle")),
+            Map.entry("-color-fg-muted", BACKGROUNDS),
+            Map.entry("-color-fg-subtle", concat(BACKGROUNDS, "-color-accent-subtle", "-color-warning-subtle")),
+            Map.entry("-color-accent-fg", concat(BACKGROUNDS, "-color-accent-subtle")),
+            Map.entry("-color-warning-fg", concat(BACKGROUNDS, "-color-warning-subtle", "-color-accent-subtle")),
+            Map.entry("-color-danger-fg", concat(BACKGROUNDS, "-color-danger-subtle")),
+            Map.entry("-color-success-fg", concat(BACKGROUNDS, "-color-success-subtle")),
             Map.entry(
                     "-color-fg-emphasis",
                     List.of("-color-accent-emphasis", "-color-danger-emphasis", "-color-success-emphasis")),
-            Map.entry("-e3-code-name", CODE_GROUNDS),
-            Map.entry("-e3-code-string", CODE_GROUNDS),
-            Map.entry("-e3-code-number", CODE_GROUNDS),
-            Map.entry("-e3-code-word", CODE_GROUNDS),
-            Map.entry("-e3-code-sign", CODE_GROUNDS),
-            Map.entry("-e3-code-comment", CODE_GROUNDS));
+            Map.entry("-e3-code-name", CODE_BACKGROUNDS),
+            Map.entry("-e3-code-string", CODE_BACKGROUNDS),
+            Map.entry("-e3-code-number", CODE_BACKGROUNDS),
+            Map.entry("-e3-code-word", CODE_BACKGROUNDS),
+            Map.entry("-e3-code-sign", CODE_BACKGROUNDS),
+            Map.entry("-e3-code-comment", CODE_BACKGROUNDS));
 
     @ParameterizedTest
     @ValueSource(strings = {"light.css", "dark.css"})
-    void everyTextStandsOutFromItsGround(String sheet) throws IOException {
+    void allTextColoursHaveSufficientContrast(String sheet) throws IOException {
         Map<String, Color> colors = colors(sheet);
         PAIRS.forEach((text, grounds) ->
                 grounds.forEach(ground -> assertThat(LayoutCheck.contrast(colors.get(text), colors.get(ground)))
                         .as("%s on %s in %s", text, ground, sheet)
-                        .isGreaterThanOrEqualTo(LEAST)));
+                        .isGreaterThanOrEqualTo(MIN_CONTRAST)));
     }
 
     private static List<String> concat(List<String> first, String... more) {

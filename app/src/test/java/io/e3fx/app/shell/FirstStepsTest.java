@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FirstStepsTest {
 
     @Test
-    void etcdctlIsToldWhereOnlyWhenItWouldAskElsewhere() {
+    void passesEndpointsFlagOnlyForNonDefaultAddress() {
         assertThat(FirstSteps.lines(ApiVersion.V3, Endpoint.parse("http://127.0.0.1:2379")))
                 .contains("etcdctl put hello world", "etcdctl get hello");
         assertThat(FirstSteps.lines(ApiVersion.V3, Endpoint.parse("http://127.0.0.1:2389")))
@@ -17,7 +17,7 @@ class FirstStepsTest {
     }
 
     @Test
-    void eachApiIsAskedWithCurl() {
+    void includesCurlCommandForEachApi() {
         Endpoint member = Endpoint.parse("http://127.0.0.1:2379");
         assertThat(FirstSteps.lines(ApiVersion.V3, member))
                 .contains("curl http://127.0.0.1:2379/v3/kv/range -d '{\"key\":\"aGVsbG8=\"}'");

@@ -12,7 +12,7 @@ import io.e3fx.app.local.FakeControl;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.value.ValueChoices;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.testkit.TestKit;
@@ -66,7 +66,7 @@ class MainWindowTest {
     private LocalClusters clusters;
     private LocalViewModel local;
     private Theme theme;
-    private SettingsStore memory;
+    private SettingsStore settingsStore;
     private MainWindow window;
 
     /** Uses a separate stage, because resizing the shared one would affect later tests. */
@@ -79,22 +79,22 @@ class MainWindowTest {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new ProblemTexts(texts::get),
+                new FailureMessages(texts::get),
                 kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());
         theme = new Theme(Settings.Appearance.LIGHT);
         clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);
-        local = clusters.usual();
-        memory = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
-        window = new MainWindow(stage, clusters, theme, memory, context);
+        local = clusters.defaultCluster();
+        settingsStore = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
+        window = new MainWindow(stage, clusters, theme, settingsStore, context);
         stage.setWidth(1000);
         stage.setHeight(640);
         window.show();
     }
 
     @AfterEach
-    void end(FxRobot robot) {
+    void tearDown(FxRobot robot) {
         Logger.getLogger("").removeHandler(warnings);
         robot.interact(() -> {
             List.copyOf(Window.getWindows()).reversed().forEach(Window::hide);
@@ -106,7 +106,7 @@ class MainWindowTest {
     }
 
     @Test
-    void whyTheClusterDoesNotStartIsSaidInFullAndCoversNothing(FxRobot robot) throws Exception {
+    void showsFullStartErrorWithoutOverlap(FxRobot robot) throws Exception {
         control.failure = Optional.of(LONG_FAILURE);
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
@@ -120,7 +120,7 @@ class MainWindowTest {
     }
 
     @Test
-    void theFirstPageShowsLinesAndPortsOfTheClusterThatIsThere(FxRobot robot) throws Exception {
+    void welcomePageShowsCommandsAndPortsOfExistingCluster(FxRobot robot) throws Exception {
         String address = FakeControl.ENDPOINTS.getFirst().toString();
         expect(() -> robot.lookup((Label label) -> label.getText().contains(address + "/v2/keys/hello"))
                         .queryAll()
@@ -133,7 +133,7 @@ class MainWindowTest {
     }
 
     @Test
-    void afterAStartByKeyTheFocusIsInTheTree(FxRobot robot) throws Exception {
+    void focusesTreeAfterKeyboardStart(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
         expect(() -> window.workspace().isPresent());
@@ -141,7 +141,7 @@ class MainWindowTest {
     }
 
     @Test
-    void theTreesMenuFitsOnASmallScreenAndShowsItsKeys(FxRobot robot) throws Exception {
+    void treeMenuFitsSmallScreenAndShowsShortcuts(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#start-local").queryButton().fire());
         expect(() -> window.workspace().isPresent());
         robot.rightClickOn("#key-tree");
@@ -151,11 +151,11 @@ class MainWindowTest {
             assertThat(menu.getHeight()).isLessThan(500);
             assertThat(menu.getScene().getRoot().lookupAll(".accelerator-text")).hasSizeGreaterThan(6);
         });
-        assertThat(warnings.told).isEmpty();
+        assertThat(warnings.messages).isEmpty();
     }
 
     @Test
-    void aTypedCommandRunsAndTheFocusIsBackWhereItWas(FxRobot robot) throws Exception {
+    void paletteRunsCommandAndRestoresFocus(FxRobot robot) throws Exception {
         robot.interact(() -> robot.lookup("#address").query().requestFocus());
         robot.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
         expect(() -> robot.lookup("#palette-query").query().isFocused());
@@ -169,7 +169,7 @@ class MainWindowTest {
     }
 
     @Test
-    void whatNeedsAClusterIsNoCommandWithoutOneButItsShortcutIsListed(FxRobot robot) throws Exception {
+    void paletteWithoutClusterHidesClusterCommandsButListsShortcuts(FxRobot robot) throws Exception {
         robot.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P);
         expect(() -> !palette(robot).isEmpty());
         assertThat(palette(robot)).noneMatch(line -> line.title().equals("Save"));
@@ -181,7 +181,7 @@ class MainWindowTest {
     }
 
     @Test
-    void allBecomesLargerAndStaysSo(FxRobot robot) throws Exception {
+    void appliesSavesAndResetsZoom(FxRobot robot) throws Exception {
         double before = bounds(robot, "#start-local").getHeight();
         robot.push(KeyCode.SHORTCUT, KeyCode.EQUALS);
         robot.push(KeyCode.SHORTCUT, KeyCode.ADD);
@@ -192,7 +192,7 @@ class MainWindowTest {
     }
 
     @Test
-    void thePreferencesAreKept(FxRobot robot) throws Exception {
+    void savesPreferences(FxRobot robot) throws Exception {
         robot.push(KeyCode.SHORTCUT, KeyCode.COMMA);
         expect(() -> robot.lookup("#preferences-language").tryQuery().isPresent());
         robot.interact(() -> {
@@ -213,14 +213,14 @@ class MainWindowTest {
     @Test
     void aLocalClusterFollowsThePreferences(FxRobot robot) throws Exception {
         robot.interact(() -> {
-            memory.keepsClustersRunningProperty().set(true);
-            memory.rememberSeparator(':');
+            settingsStore.keepsClustersRunningProperty().set(true);
+            settingsStore.rememberSeparator(':');
             robot.lookup("#start-local").queryButton().fire();
         });
         expect(() -> local.keptRunningProperty().get() && window.workspace().isPresent());
         assertThat(window.workspace().orElseThrow().cluster().session().access().separator())
                 .isEqualTo(':');
-        robot.interact(() -> memory.keepsClustersRunningProperty().set(false));
+        robot.interact(() -> settingsStore.keepsClustersRunningProperty().set(false));
         expect(() -> !local.keptRunningProperty().get());
     }
 
@@ -258,12 +258,12 @@ class MainWindowTest {
 
     /** Collects the warnings that JavaFX logs. */
     private static final class Warnings extends Handler {
-        private final List<String> told = new CopyOnWriteArrayList<>();
+        private final List<String> messages = new CopyOnWriteArrayList<>();
 
         @Override
         public void publish(LogRecord record) {
             if (record.getLevel().intValue() >= Level.WARNING.intValue()) {
-                told.add(record.getMessage());
+                messages.add(record.getMessage());
             }
         }
 

@@ -16,7 +16,7 @@ class PaletteEntryTest {
             List.of(new PaletteAction("Page", "Start", () -> {})));
 
     @Test
-    void eachCommandIsListedOnceWithItsMenuAsPeopleReadIt() {
+    void listsEachCommandOnceWithPlainMenuName() {
         assertThat(COMMANDS)
                 .extracting(PaletteEntry::group, PaletteEntry::title)
                 .containsExactly(
@@ -27,7 +27,7 @@ class PaletteEntryTest {
     }
 
     @Test
-    void eachTypedWordHasToBeThereAndWhatBeginsSoComesFirst() {
+    void matchesAllWordsAndRanksPrefixMatchesFirst() {
         assertThat(titles("KEY")).containsExactly("Key of the other API", "New key");
         assertThat(titles("path co")).containsExactly("Copy path");
         assertThat(titles("")).hasSize(COMMANDS.size());

@@ -115,7 +115,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void whatWasSavedIsLoaded() throws IOException {
+    void settingsRoundTrip() throws IOException {
         Settings settings = new Settings(
                 new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true),
                 Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
@@ -139,7 +139,7 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.5, 0.99})
-    void aFileThatWasCutIsPutAsideAndToldAbout(double part) throws IOException {
+    void movesTruncatedFileAsideAndReportsIt(double part) throws IOException {
         SettingsFile file = new SettingsFile(folder);
         file.save(Settings.defaults().with(Settings.Appearance.DARK));
         Path path = folder.resolve("settings.json");
@@ -150,7 +150,7 @@ class SettingsFileTest {
         assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(Settings.defaults(), Optional.of(kept)));
         assertThat(kept).hasContent(left);
         file.save(Settings.defaults());
-        assertThat(file.load().damaged()).isEmpty();
+        assertThat(file.load().corruptFile()).isEmpty();
     }
 
     @ParameterizedTest
@@ -175,21 +175,21 @@ class SettingsFileTest {
     }
 
     @Test
-    void settingsMayBeSavedWithAByteOrderMark() throws IOException {
+    void acceptsByteOrderMark() throws IOException {
         Files.writeString(folder.resolve("settings.json"), "\uFEFF{\"recent\":[\"a\"]}\r\n");
         assertThat(new SettingsFile(folder).load().settings().clusters().recent())
                 .containsExactly("a");
     }
 
     @Test
-    void theLastUsedAddressComesFirstAndOnce() {
+    void listsMostRecentAddressFirstWithoutDuplicates() {
         KnownClusters settings =
                 KnownClusters.none().withRecent("a").withRecent("b").withRecent("a");
         assertThat(settings.recent()).containsExactly("a", "b");
     }
 
     @Test
-    void theMarkOfProductionOutlivesTheRecentAddresses() {
+    void productionMarkOutlivesRecentAddresses() {
         KnownClusters settings = KnownClusters.none().withProduction(List.of("https://a:1", "b"));
         for (int number = 0; number < 20; number++) {
             settings = settings.withRecent("http://other:" + number);
@@ -199,32 +199,32 @@ class SettingsFileTest {
     }
 
     @Test
-    void theTabsOfTheClustersThatWereUsedLastAreRemembered() {
+    void keepsTabsOfMostRecentlyUsedClusters() {
         KnownClusters settings = KnownClusters.none();
-        for (int number = 0; number <= KnownClusters.MOST_CLUSTERS; number++) {
+        for (int number = 0; number <= KnownClusters.MAX_CLUSTERS; number++) {
             settings = settings.with("id" + number, tabs("/" + number));
         }
-        assertThat(settings.tabs()).hasSize(KnownClusters.MOST_CLUSTERS).doesNotContainKey("id0");
+        assertThat(settings.tabs()).hasSize(KnownClusters.MAX_CLUSTERS).doesNotContainKey("id0");
         assertThat(settings.with("id1", tabs("/x")).tabs().keySet().iterator().next())
                 .isEqualTo("id1");
         assertThat(settings.with("id1", OpenTabs.none()).tabs()).doesNotContainKey("id1");
     }
 
     @Test
-    void ofManyOrLongPathsOnlySoManyAreRemembered() {
-        List<String> many = IntStream.range(0, OpenTabs.MOST_TABS + 1)
+    void limitsNumberAndLengthOfSavedTabs() {
+        List<String> many = IntStream.range(0, OpenTabs.MAX_TABS + 1)
                 .mapToObj(n -> "/" + n)
                 .toList();
         assertThat(new OpenTabs(many.stream().map(Key::of).toList(), Optional.of(Key.of("/0"))).paths())
-                .hasSize(OpenTabs.MOST_TABS);
-        String tooLong = "/" + "x".repeat(OpenTabs.LONGEST_PATH);
+                .hasSize(OpenTabs.MAX_TABS);
+        String tooLong = "/" + "x".repeat(OpenTabs.MAX_PATH_BYTES);
         assertThat(new OpenTabs(List.of(Key.of(tooLong)), Optional.of(Key.of(tooLong))))
                 .isEqualTo(OpenTabs.none());
     }
 
     /** The file is from a version that did not save connections yet. */
     @Test
-    void settingsOfAnEarlierVersionOpenWholeAndWhatIsNotKnownIsPassedOver() throws IOException {
+    void loadsOlderSettingsAndIgnoresUnknownFields() throws IOException {
         Files.writeString(folder.resolve("settings.json"), """
                 {"version":1,"appearance":"DARK","wrapping":"OFF","treeDivider":0.25,"detailsDivider":0.75,\
                 "toolsDivider":0.5,"members":"FOLDED","columns":{"NAME":210.5},"x":10.0,"y":-20.0,"width":900.0,\
@@ -277,7 +277,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void eachPlatformHasItsFolder() {
+    void usesPlatformSettingsFolder() {
         Path home = Path.of("/home/u");
         assertThat(SettingsFile.userFolder(Map.of(), "Linux", home)).isEqualTo(home.resolve(".config/e3fx"));
         assertThat(SettingsFile.userFolder(Map.of("XDG_CONFIG_HOME", "/c"), "Linux", home))

@@ -14,10 +14,10 @@ import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.timeline.TimelineViewModel;
 import io.e3fx.app.value.ValueChoices;
@@ -52,7 +52,7 @@ import org.testfx.framework.junit5.Start;
 class WorkspaceTest {
 
     /** Nothing listens on this port; the page is fully built anyway. */
-    private static final List<Endpoint> NOBODY = Endpoint.parseList("http://127.0.0.1:1");
+    private static final List<Endpoint> UNREACHABLE = Endpoint.parseList("http://127.0.0.1:1");
 
     @TempDir
     Path folder;
@@ -74,22 +74,22 @@ class WorkspaceTest {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new ProblemTexts(texts::get),
+                new FailureMessages(texts::get),
                 kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());
         KeyspaceSession.Opener opener = (feed, members, requests) ->
-                new Session(ClusterAccess.of(NOBODY).in(kit.environment()), feed, members, requests);
+                new Session(ConnectionSettings.of(UNREACHABLE).in(kit.environment()), feed, members, requests);
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
         workspace =
-                new Workspace(cluster, new SimpleObjectProperty<>(both), memory(context), context, new NoDesk(stage));
+                new Workspace(cluster, new SimpleObjectProperty<>(both), settingsStore(context), context, new StubHost(stage));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
     }
 
-    private SettingsStore memory(PageContext context) {
+    private SettingsStore settingsStore(PageContext context) {
         return new SettingsStore(new SettingsFile(folder), Settings.defaults(), context.background(), warning -> {
             throw new AssertionError(warning);
         });
@@ -105,7 +105,7 @@ class WorkspaceTest {
     }
 
     @Test
-    void everyCommandThatNeedsAClusterDoesSomethingOnItsPage() {
+    void everyClusterCommandHasAction() {
         MenuModel menu = new MenuModel(
                 workspace.texts(),
                 theme,
@@ -122,7 +122,7 @@ class WorkspaceTest {
     }
 
     @Test
-    void theKeyOfTheToolsLeadsIntoTheLastPaneAndOutAgain(FxRobot robot) throws Exception {
+    void toolsShortcutOpensAndClosesLastPane(FxRobot robot) throws Exception {
         // The connection fails. Wait for its banner, which changes the layout, before measuring.
         expect(() -> workspace.lookup(".banner").isVisible());
         Drawer tools = panes().drawer();
@@ -145,7 +145,7 @@ class WorkspaceTest {
     }
 
     @Test
-    void linesOfTheTreeStayInSightAboveAnOpenPane(FxRobot robot) throws Exception {
+    void treeRowsStayVisibleAboveOpenPane(FxRobot robot) throws Exception {
         robot.interact(() -> {
             workspace.getScene().getWindow().setHeight(560);
             ((ToggleButton) workspace.lookup("#tool-requests")).fire();
@@ -166,21 +166,21 @@ class WorkspaceTest {
         assertThat(FxExtension.onFx(condition)).isTrue();
     }
 
-    private record NoDesk(Window window) implements PagesHost {
+    private record StubHost(Window window) implements PagesHost {
         @Override
         public void startLocalCopy(Path snapshot) {}
 
         @Override
-        public void toast(String sentence) {}
+        public void toast(String message) {}
 
         @Override
-        public void offer(String sentence, String action, Runnable run) {}
+        public void offer(String message, String action, Runnable run) {}
 
         @Override
-        public void warn(String sentence) {}
+        public void warn(String message) {}
 
         @Override
-        public void warn(String sentence, String action, Runnable run) {}
+        public void warn(String message, String action, Runnable run) {}
 
         @Override
         public void notice(ShownCluster cluster, Optional<Notice> notice) {}
@@ -189,10 +189,10 @@ class WorkspaceTest {
         public void copy(String text, String what) {}
 
         @Override
-        public void open(ClusterAccess access) {}
+        public void open(ConnectionSettings access) {}
 
         @Override
-        public void showAgain(ClusterAccess access, AppCommand then) {}
+        public void reopen(ConnectionSettings access, AppCommand then) {}
 
         @Override
         public void startLocalCluster() {}

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.fx.FxExtension;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.launcher.usage.Space;
 import java.util.List;
 import java.util.OptionalLong;
@@ -21,7 +21,7 @@ class SpacePaneTest {
     private static final long QUOTA_BYTES = 1_000_000;
 
     private final Texts bundle = Texts.load();
-    private final StorageTexts texts = new StorageTexts(bundle, new ProblemTexts(bundle::get));
+    private final StorageTexts texts = new StorageTexts(bundle, new FailureMessages(bundle::get));
 
     @ParameterizedTest
     @CsvSource({"100, 1", "99999, 1", "100000, 0.1", "800000, 0.8", "1200000, 1"})

@@ -28,7 +28,7 @@ class StorageViewModelTest {
             new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, pulses::add)));
 
     @Test
-    void aScanStartsOnRequestAndACancelledOneLeavesTheLastResult() {
+    void scansOnRequestAndKeepsLastResultOnCancel() {
         assertThat(scans).isZero();
         model.start();
         pulses.remove().run();

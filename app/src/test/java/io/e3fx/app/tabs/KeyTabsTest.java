@@ -18,7 +18,7 @@ class KeyTabsTest {
     private final KeyTabsViewModel model = new KeyTabsViewModel(() -> drafts);
 
     @Test
-    void whatIsLookedAtTakesOverThePreview() {
+    void reusesPreviewTab() {
         model.show(Key.of("/a"));
         model.show(Key.of("/b"));
         assertThat(tabs()).isEqualTo(List.of("/b*"));
@@ -26,7 +26,7 @@ class KeyTabsTest {
     }
 
     @Test
-    void aPinnedTabStaysAndTheNextPreviewOpensBesideIt() {
+    void opensPreviewBesidePinnedTab() {
         model.open(Key.of("/a"));
         model.open(Key.of("/b"));
         model.show(Key.of("/a"));
@@ -35,27 +35,27 @@ class KeyTabsTest {
     }
 
     @Test
-    void ofManyTabsThatStayThoseThatWereShownLastAreThereNextTime() {
-        IntStream.range(0, OpenTabs.MOST_TABS + 1).forEach(n -> model.open(Key.of("/" + n)));
+    void persistsMostRecentlyShownPinnedTabs() {
+        IntStream.range(0, OpenTabs.MAX_TABS + 1).forEach(n -> model.open(Key.of("/" + n)));
         model.show(Key.of("/0"));
-        OpenTabs staying = model.tabsProperty().get().staying();
+        OpenTabs staying = model.tabsProperty().get().pinnedTabs();
         assertThat(staying.paths())
-                .hasSize(OpenTabs.MOST_TABS)
+                .hasSize(OpenTabs.MAX_TABS)
                 .contains(Key.of("/0"))
                 .doesNotContain(Key.of("/1"));
         assertThat(staying.shown()).contains(Key.of("/0"));
     }
 
     @Test
-    void tabsOfBeforeTakeOnlyTheRoomThatThereIs() {
-        IntStream.range(0, KeyTabs.MOST_TABS - 1).forEach(n -> model.open(Key.of("/" + n)));
-        model.openAgain(new OpenTabs(List.of(Key.of("/x"), Key.of("/y")), Optional.of(Key.of("/y"))), Key.ROOT);
-        assertThat(model.paths()).hasSize(KeyTabs.MOST_TABS).startsWith(Key.of("/x"), Key.of("/0"));
-        assertThat(shown()).contains("/" + (KeyTabs.MOST_TABS - 2));
+    void restoresTabsOnlyUpToLimit() {
+        IntStream.range(0, KeyTabs.MAX_TABS - 1).forEach(n -> model.open(Key.of("/" + n)));
+        model.reopen(new OpenTabs(List.of(Key.of("/x"), Key.of("/y")), Optional.of(Key.of("/y"))), Key.ROOT);
+        assertThat(model.paths()).hasSize(KeyTabs.MAX_TABS).startsWith(Key.of("/x"), Key.of("/0"));
+        assertThat(shown()).contains("/" + (KeyTabs.MAX_TABS - 2));
     }
 
     @Test
-    void aKeyIsOpenOnce() {
+    void opensOneTabPerKey() {
         model.open(Key.of("/a"));
         model.show(Key.of("/b"));
         model.show(Key.of("/a"));
@@ -65,7 +65,7 @@ class KeyTabsTest {
     }
 
     @Test
-    void aKeyWithADraftIsNeverShownInThePreview() {
+    void pinsTabOfKeyWithDraft() {
         drafts = Set.of(Key.of("/a"));
         model.show(Key.of("/a"));
         model.show(Key.of("/b"));
@@ -73,7 +73,7 @@ class KeyTabsTest {
     }
 
     @Test
-    void whenTheShownTabIsClosedTheOneThatWasShownBeforeIs() {
+    void closingActiveTabShowsPreviouslyActiveTab() {
         List.of("/a", "/b", "/c", "/a", "/c").forEach(path -> model.open(Key.of(path)));
         model.close(Key.of("/c")::equals);
         assertThat(shown()).contains("/a");
@@ -84,7 +84,7 @@ class KeyTabsTest {
     }
 
     @Test
-    void othersAndAllAreClosed() {
+    void closesOtherTabsAndAllTabs() {
         List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
         model.close(path -> !path.equals(Key.of("/b")));
         assertThat(tabs()).isEqualTo(List.of("/b"));
@@ -94,7 +94,7 @@ class KeyTabsTest {
     }
 
     @Test
-    void nextAndPreviousGoRoundTheEnd() {
+    void nextAndPreviousWrapAround() {
         List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
         model.next();
         assertThat(shown()).contains("/a");
@@ -105,34 +105,34 @@ class KeyTabsTest {
     }
 
     @Test
-    void beyondTheBoundTheOneThatWasNotShownForLongestIsClosedButNoneWithADraft() {
+    void evictsLeastRecentlyShownTabWithoutDraft() {
         drafts = Set.of(Key.of("/0"));
-        IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open(Key.of("/" + number)));
+        IntStream.range(0, KeyTabs.MAX_TABS).forEach(number -> model.open(Key.of("/" + number)));
         model.show(Key.of("/1"));
-        assertThat(model.paths()).hasSize(KeyTabs.MOST_TABS);
+        assertThat(model.paths()).hasSize(KeyTabs.MAX_TABS);
         model.open(Key.of("/one more"));
         assertThat(model.paths())
-                .hasSize(KeyTabs.MOST_TABS)
+                .hasSize(KeyTabs.MAX_TABS)
                 .contains(Key.of("/0"), Key.of("/1"), Key.of("/one more"))
                 .doesNotContain(Key.of("/2"));
     }
 
     @Test
-    void whenAllHaveDraftsTheOldestIsClosedAllTheSame() {
-        drafts = IntStream.range(0, KeyTabs.MOST_TABS)
+    void evictsOldestTabIfAllHaveDrafts() {
+        drafts = IntStream.range(0, KeyTabs.MAX_TABS)
                 .mapToObj(number -> "/" + number)
                 .map(Key::of)
                 .collect(Collectors.toSet());
-        IntStream.range(0, KeyTabs.MOST_TABS).forEach(number -> model.open(Key.of("/" + number)));
+        IntStream.range(0, KeyTabs.MAX_TABS).forEach(number -> model.open(Key.of("/" + number)));
         model.show(Key.of("/one more"));
         assertThat(model.paths())
-                .hasSize(KeyTabs.MOST_TABS)
+                .hasSize(KeyTabs.MAX_TABS)
                 .contains(Key.of("/one more"))
                 .doesNotContain(Key.of("/0"));
     }
 
     @Test
-    void titlesAreTheLastPartsWithAsMuchBeforeThemAsTellsThemApart() {
+    void titlesUseShortestUniquePathSuffix() {
         List.of("/", "/a/x/name", "/b/x/name", "/b/y", "/name", "/b").forEach(path -> model.open(Key.of(path)));
         assertThat(model.tabsProperty().get().titles().entrySet().stream()
                         .collect(Collectors.toMap(title -> title.getKey().toString(), Map.Entry::getValue)))

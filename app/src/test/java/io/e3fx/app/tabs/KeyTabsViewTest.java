@@ -41,7 +41,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void aTabIsShownByAClickKeptByADoubleClickAndClosedByTheMiddleButton(FxRobot robot) {
+    void clickShowsDoubleClickPinsAndMiddleClickClosesTab(FxRobot robot) {
         robot.interact(() -> {
             model.open(Key.of("/a/one"));
             model.show(Key.of("/a/two"));
@@ -56,7 +56,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void theKeyboardGoesThroughTheTabsAndClosesThem(FxRobot robot) {
+    void keyboardSwitchesAndClosesTabs(FxRobot robot) {
         robot.interact(() -> {
             List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path)));
             handle("/c").requestFocus();
@@ -69,7 +69,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void aTabSaysItsPathAndThatThereIsADraft(FxRobot robot) {
+    void accessibleTextIncludesPathAndDraft(FxRobot robot) {
         robot.interact(() -> {
             model.open(Key.of("/a/one"));
             drafts.set(Set.of(Key.of("/a/one")));
@@ -81,12 +81,12 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void theShownTabIsInSightAlsoAmongManyAndAllAreInAList(FxRobot robot) throws Exception {
+    void overflowKeepsActiveTabVisibleAndListsAllTabs(FxRobot robot) throws Exception {
         robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
-        assertInSight("/directory/key19");
+        assertVisible("/directory/key19");
         assertThat(view.lookup("#all-tabs").isVisible()).isTrue();
         robot.interact(() -> model.show(Key.of("/directory/key0")));
-        assertInSight("/directory/key0");
+        assertVisible("/directory/key0");
         robot.clickOn("#all-tabs");
         robot.push(KeyCode.ESCAPE);
         robot.interact(() -> model.close(path -> !path.toString().endsWith("key3")));
@@ -94,18 +94,18 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void theWheelGoesToOtherTabsAndStaysThere(FxRobot robot) throws Exception {
+    void wheelScrollsStripWithoutSnappingBack(FxRobot robot) throws Exception {
         robot.interact(() -> IntStream.range(0, 20).forEach(number -> model.open(Key.of("/directory/key" + number))));
-        assertInSight("/directory/key19");
+        assertVisible("/directory/key19");
         robot.moveTo(title("key19")).scroll(100, VerticalDirection.UP);
-        assertInSight("/directory/key0");
+        assertVisible("/directory/key0");
         robot.interact(view::requestLayout);
         WaitForAsyncUtils.waitForFxEvents();
-        assertInSight("/directory/key0");
+        assertVisible("/directory/key0");
     }
 
     @Test
-    void theMenuClosesOthersAndCopiesThePath(FxRobot robot) {
+    void menuClosesOtherTabsAndCopiesPath(FxRobot robot) {
         robot.interact(() -> List.of("/a", "/b", "/c").forEach(path -> model.open(Key.of(path))));
         robot.rightClickOn(title("b")).clickOn("Copy path");
         assertThat(copied).isEqualTo(List.of("/b"));
@@ -131,7 +131,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     @Override
     public void focusContent() {}
 
-    private void assertInSight(String path) {
+    private void assertVisible(String path) {
         Node handle = handle(path);
         FxExtension.flush();
         Bounds bounds = FxExtension.onFx(() -> handle.localToScene(handle.getLayoutBounds()));

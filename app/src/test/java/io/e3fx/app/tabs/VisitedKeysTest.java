@@ -12,7 +12,7 @@ class VisitedKeysTest {
     private static final Key C = Key.of("/c");
 
     @Test
-    void aVisitAfterGoingBackDropsTheKeysAhead() {
+    void visitAfterGoingBackClearsForwardHistory() {
         VisitedKeys back = VisitedKeys.NONE.visit(A).visit(B).move(-1);
         assertThat(back.canMove(-1)).isFalse();
         assertThat(back.visit(A).move(1).current()).isEqualTo(B);
@@ -21,7 +21,7 @@ class VisitedKeysTest {
     }
 
     @Test
-    void onlyTheNewestVisitsAreKept() {
+    void keepsOnlyNewestVisits() {
         VisitedKeys visited = VisitedKeys.NONE;
         for (int i = 0; i <= VisitedKeys.MAX_KEYS; i++) {
             visited = visited.visit(Key.of("/" + i));

@@ -25,7 +25,7 @@ class CurlLineTest {
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
 
     @Test
-    void theLinesOfTheManualAreRead() {
+    void parsesExamplesFromManual() {
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello" + " world\""))
                 .isEqualTo(RawRequest.ofKey("PUT", "/message").form("value", "Hello world"));
         assertThat(request("curl 'http://127.0.0.1:2379/v2/keys/foo?wait=true&waitIndex=7'"))
@@ -41,7 +41,7 @@ class CurlLineTest {
     }
 
     @Test
-    void thePromptAndLinesThatGoOnAreRead() {
+    void parsesPromptAndLineContinuations() {
         assertThat(request("$ curl -sLXPUT \\\n  h:1/v2/keys/a \\\r\n -d value=1 -d ttl=5"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "1").form("ttl", "5"));
     }
@@ -62,21 +62,21 @@ class CurlLineTest {
                 "sudo curl 'h/v2/keys/a?wait=true&recursive=true'",
                 "% curl \\\n> 'h/v2/keys/a?wait=true&recursive=true'"
             })
-    void aLineIsReadAsItIsCopiedFromATerminal(String line) {
+    void parsesCommandsPastedFromTerminal(String line) {
         assertThat(request(line))
                 .isEqualTo(RawRequest.ofKey("GET", "/a").query("wait", "true").query("recursive", "true"));
     }
 
     @Test
-    void aLonePercentSignIsNamedAsTheCause() {
+    void reportsLonePercentSign() {
         assertThat(CurlLine.parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
-                .isEqualTo(new Result.Wrong(Reason.PERCENT, "value=100% sure"));
+                .isEqualTo(new Result.Invalid(Reason.PERCENT, "value=100% sure"));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=100%'"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "100%"));
     }
 
     @Test
-    void quotesAreTakenAsAShellTakesThem() {
+    void followsShellQuotingRules() {
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=it'\\''s $5 &" + " \"more\"'"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "it's $5 & \"more\""));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode \"value=a\\\"b\\\\c\\n\""))
@@ -84,14 +84,14 @@ class CurlLineTest {
     }
 
     @Test
-    void dataOfAGetGoesIntoTheUrl() {
+    void appendsGetDataToUrl() {
         assertThat(request("curl -G h/v2/keys/a -d recursive=true --data-urlencode sorted=true"))
                 .isEqualTo(
                         RawRequest.ofKey("GET", "/a").query("recursive", "true").query("sorted", "true"));
     }
 
     @Test
-    void aJsonBodyIsNoForm() {
+    void doesNotParseJsonBodyAsForm() {
         assertThat(request("curl h/v2/members -H 'Content-Type: application/json' -d"
                         + " '{\"peerURLs\":[\"http://a=b&c\"]}'"))
                 .isEqualTo(new RawRequest(
@@ -102,7 +102,7 @@ class CurlLineTest {
     }
 
     @Test
-    void whatDoesNotCountIsSaid() {
+    void reportsIgnoredOptions() {
         Result.Parsed parsed = (Result.Parsed) CurlLine.parse(
                 "curl --cacert ca.pem -u root:secret -o out -H 'X-A: b'" + " https://10.0.0.7:2379/v2/keys/");
         assertThat(parsed.notes()).containsExactlyInAnyOrder(Note.TLS, Note.USER, Note.OUTPUT, Note.HEADER);
@@ -140,21 +140,21 @@ class CurlLineTest {
                 "curl h/v2/keys/$(id)|SHELL",
                 "curl \"h/v2/keys/a|SHELL",
             })
-    void whatCanNotBeSentIsRefusedWithItsReason(String line, Reason reason) {
+    void rejectsUnsupportedCommandWithReason(String line, Reason reason) {
         assertThat(CurlLine.parse(line))
                 .isInstanceOfSatisfying(
-                        Result.Wrong.class, wrong -> assertThat(wrong.reason()).isEqualTo(reason));
+                        Result.Invalid.class, wrong -> assertThat(wrong.reason()).isEqualTo(reason));
     }
 
     @Test
-    void aLineThatIsLongerThanAnyValueIsNotRead() {
-        assertThat(CurlLine.parse("curl " + "a".repeat(CurlLine.LONGEST)))
-                .isEqualTo(new Result.Wrong(Reason.TOO_LONG, ""));
+    void rejectsOversizedCommand() {
+        assertThat(CurlLine.parse("curl " + "a".repeat(CurlLine.MAX_LENGTH)))
+                .isEqualTo(new Result.Invalid(Reason.TOO_LONG, ""));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "it's", "a b&c=d+e%41", "@file", "=x", "-x", "\\", "\"$HOME`id`\"", "ü😀\n\t", ""})
-    void whatIsCopiedAsCurlIsReadBackAsItWas(String value) {
+    void copiedV2CommandRoundTrips(String value) {
         RawRequest request = KeyRequests.of(new Write.Put(
                 Key.of("/a b/" + (value.isEmpty() ? "x" : value)),
                 Bytes.of(value),
@@ -168,7 +168,7 @@ class CurlLineTest {
     }
 
     @Test
-    void whatIsCopiedOfTheV3ApiIsReadBackAsItWas() {
+    void copiedV3CommandRoundTrips() {
         RawRequest request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);

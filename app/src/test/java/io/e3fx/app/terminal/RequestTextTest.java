@@ -32,7 +32,7 @@ class RequestTextTest {
     private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
 
     @Test
-    void simpleValuesAreWrittenAsPeopleTypeThem() {
+    void leavesSimpleValuesUnquoted() {
         RawRequest request = set("/a/b", "world");
         assertThat(TEXT.curl(request)).isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a/b -XPUT -d value=world");
         assertThat(TEXT.httpie(request)).isEqualTo("http --form PUT http://127.0.0.1:2379/v2/keys/a/b value=world");
@@ -40,20 +40,20 @@ class RequestTextTest {
     }
 
     @Test
-    void whatTheShellWouldTakeApartIsQuoted() {
+    void quotesShellMetacharacters() {
         assertThat(TEXT.curl(set("/it's", "a 'b' &c")))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/it%27s -XPUT --data-urlencode"
                         + " 'value=a '\\''b'\\'' &c'");
     }
 
     @Test
-    void charactersThatAUrlCanNotHoldAreEscaped() {
+    void escapesUnsafeUrlCharacters() {
         assertThat(TEXT.curl(KeyRequests.read(Key.of("/a b/\u00e4?"))))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a%20b/%C3%A4%3F");
     }
 
     @Test
-    void aSwapNamesTheIndexThatWasReadAndKeepsTheTimeThatAKeyHasLeft() {
+    void swapUsesPrevIndexAndKeepsRemainingTtl() {
         KeyNode node = new KeyNode(
                 Key.of("/a"),
                 Optional.of(Bytes.of("0")),
@@ -70,7 +70,7 @@ class RequestTextTest {
     }
 
     @Test
-    void whatEtcdctlHasNoWordForIsAbsent() {
+    void returnsEmptyWithoutEtcdctlEquivalent() {
         assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
                 .isEmpty();
         assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
@@ -112,7 +112,7 @@ class RequestTextTest {
     }
 
     @Test
-    void aUserIsNamedAndFilesOfTlsTooButNoPassword() {
+    void includesUserAndTlsFilesButNoPassword() {
         RequestText secured = new RequestText(
                 Endpoint.parse("https://h:2379"),
                 Optional.of("root"),
@@ -131,7 +131,7 @@ class RequestTextTest {
     }
 
     @Test
-    void thePasswordOfAUserThatIsMadeIsNotShown() {
+    void masksPasswordOfNewUser() {
         RawRequest request = RawRequest.parse(
                 "PUT", "/v2/auth/users/u", Optional.of("{\"user\":\"u\",\"password\" : \"se\\\"cret\",\"roles\":[]}"));
         assertThat(TEXT.curl(request)).contains("\"password\" : \"***\",\"roles\"");
@@ -139,7 +139,7 @@ class RequestTextTest {
     }
 
     @Test
-    void whatHttpieWouldReadMoreIntoGoesOutAsItIs() {
+    void sendsValuesWithHttpieSyntaxAsRawBody() {
         for (String value : List.of("=x", "@file", "a\\=b", "x\0y")) {
             assertThat(TEXT.httpie(set("/a", value)))
                     .startsWith("http --raw value=")
@@ -149,7 +149,7 @@ class RequestTextTest {
     }
 
     @Test
-    void requestsOfTheV3ApiGoToItsGatewayAndHaveTheirOwnCommands() {
+    void formatsV3RequestsForGatewayAndEtcdctl() {
         RawRequest read = V3.read(Key.of("/a"));
         assertThat(TEXT.curl(read))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
@@ -189,7 +189,7 @@ class RequestTextTest {
     }
 
     @Test
-    void workOnTheDataOfMembersHasItsCommands() {
+    void formatsMaintenanceCommands() {
         assertThat(List.of(
                                 post("/v3/kv/compaction", "{\"revision\":\"7\"}"),
                                 post("/v3/maintenance/defragment", "{}"),
@@ -202,7 +202,7 @@ class RequestTextTest {
     }
 
     @Test
-    void usersAndRolesHaveTheirCommandsWithoutAPassword() {
+    void formatsUserAndRoleCommandsWithoutPassword() {
         assertThat(List.of(
                                 post("/v3/auth/user/add", "{\"name\":\"ann\",\"password\":\"secret\"}"),
                                 post("/v3/auth/user/grant", "{\"user\":\"ann\",\"role\":\"r\"}"),

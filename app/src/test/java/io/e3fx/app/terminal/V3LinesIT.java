@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.SharedMembers;
 import io.e3fx.app.SharedMembers.Kind;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.LoggedRequest;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.terminal.RequestText.Program;
@@ -77,10 +77,10 @@ class V3LinesIT {
                     client.endpoints(), ClientOptions.defaults().withCredentials(new Credentials("root", PASSWORD)))) {
                 root.accounts().apply(new AccountChange.Disable());
             }
-            ask("auth/user/delete", "{\"name\":\"root\"}");
-            ask("auth/role/delete", "{\"role\":\"root\"}");
+            call("auth/user/delete", "{\"name\":\"root\"}");
+            call("auth/role/delete", "{\"role\":\"root\"}");
         }
-        ask("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
+        call("kv/deleterange", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}");
     }
 
     private void start(Kind kind) throws Exception {
@@ -152,10 +152,10 @@ class V3LinesIT {
     void commandsPromptForThePassword(Kind kind, Program program) throws Exception {
         start(kind);
         String root = "{\"name\":\"root\",\"password\":\"it's \\\"a\\\\b\\\" & c/d\"}";
-        ask("auth/user/add", root);
-        ask("auth/role/add", "{\"name\":\"root\"}");
-        ask("auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
-        ask("auth/enable", "{}");
+        call("auth/user/add", root);
+        call("auth/role/add", "{\"name\":\"root\"}");
+        call("auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+        call("auth/enable", "{}");
         hasAuth = true;
         text = new RequestText(text.endpoint(), Optional.of("root"), Optional.empty());
         run(program, Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(100)));
@@ -172,7 +172,7 @@ class V3LinesIT {
     void loggedRequestsCanBeRepeatedAndCopied(Kind kind) throws Exception {
         start(kind);
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
-        ClusterAccess access = ClusterAccess.of(List.of(text.endpoint())).with(ApiVersion.V3);
+        ConnectionSettings access = ConnectionSettings.of(List.of(text.endpoint())).with(ApiVersion.V3);
         try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add)) {
             assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                     .isInstanceOf(WriteOutcome.Applied.class);
@@ -205,7 +205,7 @@ class V3LinesIT {
         return shell(text.line(program, request).orElseThrow());
     }
 
-    private void ask(String method, String json) throws Exception {
+    private void call(String method, String json) throws Exception {
         assertThat(shell("curl -s %s/v3/%s -d %s".formatted(text.endpoint(), method, Quoting.sh(json))))
                 .contains("header");
     }

@@ -20,21 +20,21 @@ class RowsTest {
     }
 
     @Test
-    void aLineEndsWithAFeedOrWithAReturnAndAFeed() {
+    void splitsLinesAtLfAndCrLf() {
         assertThat(shown("a\nb\r\nc\rd\n", 80)).containsExactly("a", "b", "c\rd", "");
         assertThat(shown("", 80)).containsExactly("");
         assertThat(shown("\r\n\n\r", 80)).containsExactly("", "", "\r");
     }
 
     @Test
-    void aLongLineGoesOnBehindABlankOrWhereTheRowIsFull() {
+    void wrapsAfterWhitespaceOrAtRowWidth() {
         assertThat(shown("aaaa bbbb cccc", 10)).containsExactly("aaaa bbbb ", "cccc");
         assertThat(shown("abcdefghij", 4)).containsExactly("abcd", "efgh", "ij");
         assertThat(shown("abcd\r\ne", 4)).containsExactly("abcd", "e");
     }
 
     @Test
-    void wideCharactersAndTabsTakeTheirRoomAndPairsStayWhole() {
+    void measuresWideCharactersAndTabsWithoutSplittingSurrogatePairs() {
         assertThat(shown("\u4e2d\u6587\u5b57", 4)).containsExactly("\u4e2d\u6587", "\u5b57");
         assertThat(shown("a\tb", 4)).containsExactly("a\t", "b");
         assertThat(shown("\ud83d\ude00\ud83d\ude00", 3)).allMatch(row -> row.length() == 2);
@@ -43,7 +43,7 @@ class RowsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "one two three\nfour\r\n\nfive", "no end of this line at all"})
-    void theRowsHoldEveryCharacterOnce(String text) {
+    void rowsContainEveryCharacterOnce(String text) {
         Rows rows = Rows.of(text, 6);
         assertThat(rows.start(0)).isZero();
         for (int row = 0; row < rows.count(); row++) {
@@ -57,7 +57,7 @@ class RowsTest {
     }
 
     @Test
-    void aLineIsFoundByItsNumber() {
+    void findsLineByNumber() {
         Rows rows = Rows.of("a long first line\nb\nc", 5);
         assertThat(rows.lineCount()).isEqualTo(3);
         assertThat(rows.rowOfLine(0)).isZero();
@@ -66,7 +66,7 @@ class RowsTest {
     }
 
     @Test
-    void withoutWrappingARowIsStillBounded() {
+    void limitsRowLengthWithoutWrapping() {
         assertThat(Rows.of("x".repeat(5_000), Integer.MAX_VALUE).count()).isEqualTo(3);
     }
 }

@@ -19,7 +19,7 @@ class TextBufferTest {
     }
 
     @Test
-    void whatIsTypedInOneGoIsUndoneInOneGo() {
+    void undoesConsecutiveTypingInOneStep() {
         buffer.show("ab");
         buffer.select(1, 1);
         type("xyz");
@@ -34,7 +34,7 @@ class TextBufferTest {
     }
 
     @Test
-    void movingTheCursorBeginsAnotherChange() {
+    void movingCursorStartsNewUndoStep() {
         type("ab");
         buffer.select(0, 0);
         type("c");
@@ -43,7 +43,7 @@ class TextBufferTest {
     }
 
     @Test
-    void deletingBackwardsIsOneChangeAndTypingAfterItAnother() {
+    void backspacingAndTypingAreSeparateUndoSteps() {
         buffer.show("abcd");
         buffer.select(4, 4);
         buffer.delete(3);
@@ -57,7 +57,7 @@ class TextBufferTest {
     }
 
     @Test
-    void whatIsChosenIsReplacedByWhatIsTyped() {
+    void typingReplacesSelection() {
         buffer.show("abcd");
         buffer.select(3, 1);
         type("x");
@@ -67,7 +67,7 @@ class TextBufferTest {
     }
 
     @Test
-    void makingItAnotherTextIsOneChangeOfWhatDiffers() {
+    void replacingTextIsOneMinimalEdit() {
         buffer.show("one two three");
         buffer.change("one 2 three");
         assertThat(buffer.text()).isEqualTo("one 2 three");
@@ -77,7 +77,7 @@ class TextBufferTest {
     }
 
     @Test
-    void anotherTextThatIsShownCanNotBeUndone() {
+    void loadingTextClearsUndoHistory() {
         type("a");
         buffer.show("b");
         buffer.undo();
@@ -85,8 +85,8 @@ class TextBufferTest {
     }
 
     @Test
-    void theHistoryIsBounded() {
-        String half = "x".repeat((int) (UndoHistory.MOST_CHARACTERS / 4));
+    void limitsUndoHistory() {
+        String half = "x".repeat((int) (UndoHistory.MAX_CHARACTERS / 4));
         for (int number = 0; number < 6; number++) {
             buffer.select(0, 0);
             buffer.replace(0, buffer.text().length(), half + number);
@@ -107,7 +107,7 @@ class TextBufferTest {
     }
 
     @Test
-    void aNewLineEndsAsTheOthersDo() {
+    void newLineUsesExistingLineEnding() {
         buffer.show("a\r\nb");
         assertThat(buffer.lineEnd()).isEqualTo("\r\n");
         buffer.show("a\nb");
@@ -117,7 +117,7 @@ class TextBufferTest {
     }
 
     @Test
-    void stepsGoOverWhatAPersonTakesForOneCharacter() {
+    void cursorMovesByGraphemeCluster() {
         String text = "e\u0301\ud83d\udc4d\ud83c\udffd\r\nx";
         assertThat(CursorMovement.next(text, 0)).isEqualTo(2);
         assertThat(CursorMovement.next(text, 2)).isEqualTo(6);
@@ -132,13 +132,13 @@ class TextBufferTest {
     }
 
     @Test
-    void partsMoveWithTheTextAndGoWhereItWasChanged() {
+    void editShiftsSpansAndDropsOverlappingOnes() {
         Spans spans =
                 new Spans.Builder(3).add(0, 2, 0).add(4, 6, 1).add(8, 9, 2).build();
         Spans after = spans.after(new Edit(5, "", "xy"));
         assertThat(after.count()).isEqualTo(2);
         assertThat(after.from(1)).isEqualTo(10);
         assertThat(after.kind(1)).isEqualTo(2);
-        assertThat(after.firstBehind(2)).isEqualTo(1);
+        assertThat(after.firstEndingAfter(2)).isEqualTo(1);
     }
 }

@@ -63,13 +63,13 @@ class TextViewTest {
     }
 
     @Test
-    void onlyTheRowsOnTheScreenAreNodes(FxRobot robot) {
+    void createsNodesOnlyForVisibleRows(FxRobot robot) {
         show(robot, "line\n".repeat(100_000));
         assertThat(rows()).hasSizeBetween(5, 40);
     }
 
     @Test
-    void whatHasNoShapeIsShownByASignAndStaysInTheText(FxRobot robot) {
+    void showsInvisibleCharactersAsSymbolsWithoutChangingText(FxRobot robot) {
         String value = "a\u0000b\rc\u202ed";
         show(robot, value);
         assertThat(rows()).containsExactly("a\u00a4b\u21b5c\u00a4d");
@@ -78,7 +78,7 @@ class TextViewTest {
     }
 
     @Test
-    void keysMoveAndChange(FxRobot robot) {
+    void keyboardMovesCursorAndEditsText(FxRobot robot) {
         show(robot, "one\ntwo\nthree");
         robot.push(KeyCode.DOWN)
                 .push(KeyCode.END)
@@ -99,24 +99,24 @@ class TextViewTest {
     }
 
     @Test
-    void theColumnIsKeptOverAShortLine(FxRobot robot) {
+    void keepsColumnWhenMovingAcrossShortLine(FxRobot robot) {
         show(robot, "abcdef\nx\nabcdef");
         robot.push(KeyCode.END).push(KeyCode.DOWN).push(KeyCode.DOWN);
         assertThat(buffer.stateProperty().get().caret()).isEqualTo(15);
     }
 
     @Test
-    void whatCanNotBeTypedIntoOnlyMovesItsCursor(FxRobot robot) {
+    void readOnlyViewAllowsOnlyCursorMovement(FxRobot robot) {
         show(robot, "abc");
         robot.interact(() -> view.editableProperty().set(false));
         robot.write("x").push(KeyCode.DELETE).push(KeyCode.ENTER);
         assertThat(buffer.text()).isEqualTo("abc");
         robot.push(KeyCode.SHIFT, KeyCode.RIGHT);
-        assertThat(buffer.stateProperty().get().chosen()).isEqualTo("a");
+        assertThat(buffer.stateProperty().get().selectedText()).isEqualTo("a");
     }
 
     @Test
-    void theMouseChoosesPlacesWordsAndLines(FxRobot robot) {
+    void mousePlacesCursorAndSelectsWordsAndLines(FxRobot robot) {
         show(robot, "one two\nthree");
         robot.moveTo(atRightEdge(8)).clickOn();
         assertThat(buffer.stateProperty().get().caret()).isEqualTo(7);
@@ -126,14 +126,14 @@ class TextViewTest {
     }
 
     @Test
-    void thereIsOneMenuUntilTheNextPress(FxRobot robot) {
+    void showsSingleContextMenuUntilNextClick(FxRobot robot) {
         show(robot, "abc");
         robot.rightClickOn(view).moveBy(-50, -50).clickOn(MouseButton.SECONDARY);
         assertThat(menus()).isEqualTo(1);
         robot.moveBy(-50, -50).clickOn(MouseButton.PRIMARY);
         assertThat(menus()).isZero();
         robot.rightClickOn(view).clickOn("All");
-        assertThat(buffer.stateProperty().get().chosen()).isEqualTo("abc");
+        assertThat(buffer.stateProperty().get().selectedText()).isEqualTo("abc");
     }
 
     private static long menus() {
@@ -143,7 +143,7 @@ class TextViewTest {
     }
 
     @Test
-    void whatIsFoundIsMarkedWhereItStandsHoweverOftenItsRowIsShown(FxRobot robot) {
+    void matchHighlightStaysInPlaceAcrossRedraws(FxRobot robot) {
         show(robot, "aaaa found");
         robot.interact(() -> view.find(new Spans.Builder(1).add(5, 10, 0).build(), 0));
         for (int time = 0; time < 3; time++) {
@@ -162,7 +162,7 @@ class TextViewTest {
     }
 
     @Test
-    void thePlaceOfTheCursorIsBroughtOntoTheScreen(FxRobot robot) {
+    void scrollsCursorIntoView(FxRobot robot) {
         show(robot, "line\n".repeat(1000) + "last");
         robot.push(KeyCode.SHORTCUT, KeyCode.END);
         robot.interact(view::layout);
@@ -172,7 +172,7 @@ class TextViewTest {
     }
 
     @Test
-    void aLineOfAMillionCharactersIsShownInPiecesAndTypedInto(FxRobot robot) {
+    void showsAndEditsMillionCharacterLine(FxRobot robot) {
         String line = "x".repeat(1 << 20);
         show(robot, line);
         robot.push(KeyCode.SHORTCUT, KeyCode.END).write("y");
@@ -184,7 +184,7 @@ class TextViewTest {
     }
 
     @Test
-    void whatIsFoundIsMarkedWhereItStands(FxRobot robot) {
+    void highlightsMatchAtItsPosition(FxRobot robot) {
         show(robot, "ab ab ab");
         Spans found =
                 new Spans.Builder(3).add(0, 2, 0).add(3, 5, 0).add(6, 8, 0).build();
@@ -212,7 +212,7 @@ class TextViewTest {
     }
 
     @Test
-    void whatIsComposedIsReplacedByWhatIsMeant(FxRobot robot) {
+    void committedTextReplacesComposedText(FxRobot robot) {
         show(robot, "ab");
         robot.push(KeyCode.RIGHT);
         compose(robot, "ni", "");
@@ -230,7 +230,7 @@ class TextViewTest {
     }
 
     @Test
-    void thoseWhoListenAreToldTextAndCursor(FxRobot robot) {
+    void exposesTextAndCursorToScreenReaders(FxRobot robot) {
         show(robot, "one\ntwo");
         robot.push(KeyCode.DOWN).push(KeyCode.SHIFT, KeyCode.RIGHT);
         assertThat(view.getAccessibleText()).isEqualTo("Value");

@@ -1,17 +1,17 @@
 package io.e3fx.app.timeline;
 
-import static io.e3fx.app.session.MemberView.Standing.DOWN;
-import static io.e3fx.app.session.MemberView.Standing.FOLLOWER;
-import static io.e3fx.app.session.MemberView.Standing.LEADER;
-import static io.e3fx.app.session.MemberView.Standing.LEADERLESS;
+import static io.e3fx.app.session.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.app.session.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.app.session.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.app.session.ObservedMember.ObservedState.LEADERLESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.fx.Texts;
 import io.e3fx.app.members.InjectedFault;
 import io.e3fx.app.members.MembersViewModel.Card;
-import io.e3fx.app.session.ClusterView;
-import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.MemberView.Standing;
+import io.e3fx.app.session.ObservedCluster;
+import io.e3fx.app.session.ObservedMember;
+import io.e3fx.app.session.ObservedMember.ObservedState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class HistoryTest {
     private String idSuffix = "";
 
     @Test
-    void aFailoverIsListedOnceAndTheFirstPollIsNoEvent() {
+    void listsFailoverOnceAndNothingForFirstPoll() {
         assertThat(poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER)).isFalse();
         assertThat(poll(1_000, 2, 1, DOWN, LEADERLESS, FOLLOWER)).isTrue();
         assertThat(poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER)).isTrue();
@@ -42,7 +42,7 @@ class HistoryTest {
     }
 
     @Test
-    void theSameLeaderInANewTermWasElectedAndADeposedOneWasNot() {
+    void recordsReelectionButIgnoresDeposedLeader() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         poll(1_000, 4, 1, LEADER, FOLLOWER);
         poll(2_000, 3, 1, FOLLOWER, LEADER);
@@ -124,7 +124,7 @@ class HistoryTest {
     }
 
     @Test
-    void aGapHasTheBoundsThatWereMeasured() {
+    void gapHasMeasuredBounds() {
         acknowledge(0);
         send(250, 1_750);
         assertThat(events()).containsExactly("No writes for at least 1.2 s");
@@ -135,7 +135,7 @@ class HistoryTest {
     }
 
     @Test
-    void aGapAfterARareProbeIsLessPrecise() {
+    void gapIsLessPreciseAfterALongProbeInterval() {
         acknowledge(0);
         send(5_000, 6_000);
         acknowledge(6_010);
@@ -144,7 +144,7 @@ class HistoryTest {
     }
 
     @Test
-    void silentMembersRareProbesAndAProbeThatNeverWorkedAreNoGap() {
+    void reportsNoGapForSilentMemberRareProbesOrNoInitialSuccess() {
         send(0, 3_000);
         acknowledge(3_010);
         send(8_000, 8_200);
@@ -176,23 +176,23 @@ class HistoryTest {
         history.record(new ProbeEvent.Acknowledged(at(millis), Duration.ofMillis(5)));
     }
 
-    private boolean poll(long millis, long term, long revision, Standing... standings) {
-        List<MemberView> members = new ArrayList<>();
-        for (Standing standing : standings) {
+    private boolean poll(long millis, long term, long revision, ObservedState... observedStates) {
+        List<ObservedMember> members = new ArrayList<>();
+        for (ObservedState observedState : observedStates) {
             String name = "m" + members.size();
             OptionalLong index = OptionalLong.of(revision);
-            members.add(new MemberView(
+            members.add(new ObservedMember(
                     name + idSuffix,
                     name,
                     Optional.empty(),
-                    standing,
+                    observedState,
                     OptionalLong.of(term),
                     index,
                     index,
                     Optional.of(Duration.ofNanos(millis)),
                     Optional.empty()));
         }
-        ClusterView cluster = new ClusterView(members, Optional.empty());
+        ObservedCluster cluster = new ObservedCluster(members, Optional.empty());
         List<Card> cards = cluster.members().stream()
                 .map(member -> new Card(member, Optional.empty(), Optional.empty()))
                 .toList();

@@ -23,19 +23,19 @@ class ProbeScheduleTest {
     }
 
     @Test
-    void aMissingResponseOrADisturbanceRaisesTheRateForALimitedTime() {
+    void missingResponseOrClusterChangeRaisesRateTemporarily() {
         schedule.sent(START);
         assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.FAST);
 
         schedule.sent(LATER);
         assertThat(schedule.remaining(LATER)).isEqualTo(ProbeSchedule.IDLE);
 
-        schedule.disturbed(LATER);
+        schedule.clusterChanged(LATER);
         assertThat(schedule.remaining(LATER)).isEqualTo(ProbeSchedule.FAST);
     }
 
     @Test
-    void sleepAndAClockThatIsSetBackAreNoticed() {
+    void detectsSleepAndBackwardClockJump() {
         schedule.sent(START);
 
         assertThat(schedule.hasSkipped(START.plus(ProbeSchedule.IDLE))).isFalse();

@@ -10,12 +10,12 @@ import io.e3fx.app.members.InjectedFault;
 import io.e3fx.app.members.MemberActions;
 import io.e3fx.app.members.MembersViewModel;
 import io.e3fx.app.members.MembersViewModel.Card;
-import io.e3fx.app.session.ClusterAccess;
-import io.e3fx.app.session.ClusterView;
+import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.ObservedCluster;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.MemberView;
-import io.e3fx.app.session.MemberView.Standing;
-import io.e3fx.app.session.ProblemTexts;
+import io.e3fx.app.session.ObservedMember;
+import io.e3fx.app.session.ObservedMember.ObservedState;
+import io.e3fx.app.session.FailureMessages;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.WriteCaution;
 import io.e3fx.app.session.WriteProbe;
@@ -44,7 +44,7 @@ import org.testfx.framework.junit5.Start;
 class TimelineViewTest {
 
     /** The sessions are never started, and their probes are fakes. */
-    private static final ClusterAccess ACCESS = ClusterAccess.of(Endpoint.parseList("http://127.0.0.1:1"));
+    private static final ConnectionSettings ACCESS = ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1"));
 
     @AutoClose
     private final VirtualScheduler clock = new VirtualScheduler();
@@ -60,14 +60,14 @@ class TimelineViewTest {
     @Start
     void start(Stage shared) {
         Texts texts = Texts.load();
-        view = new TimelineView(model, readOnly, new TimelineTexts(texts), new ProblemTexts(texts::get));
+        view = new TimelineView(model, readOnly, new TimelineTexts(texts), new FailureMessages(texts::get));
         stage = new Stage();
         stage.setScene(new Scene(new StackPane(view), 1200, 620));
         stage.show();
     }
 
     @AfterEach
-    void end(FxRobot robot) {
+    void tearDown(FxRobot robot) {
         robot.interact(() -> {
             model.close();
             sessions.close();
@@ -76,7 +76,7 @@ class TimelineViewTest {
     }
 
     @Test
-    void aRemoteClusterIsProbedOnlyOnRequestAndAReadOnlyOneNever(FxRobot robot) throws Exception {
+    void probesRemoteClusterOnlyOnRequestAndNeverWhenReadOnly(FxRobot robot) throws Exception {
         CheckBox probe = robot.lookup("#timeline-probe").query();
         robot.interact(() -> follow(ACCESS));
         assertThat(probe.isSelected()).isFalse();
@@ -128,7 +128,7 @@ class TimelineViewTest {
                 new InjectedFault("b", InjectedFault.Kind.PARTITION, List.of(), false, Duration.ZERO, now);
         robot.interact(() -> {
             for (int age = 200; age > 30; age--) {
-                ClusterView cluster = cluster(age < 150 ? Standing.LEADERLESS : Standing.FOLLOWER);
+                ObservedCluster cluster = cluster(age < 150 ? ObservedState.LEADERLESS : ObservedState.FOLLOWER);
                 List<Card> cards = cluster.members().stream()
                         .map(member -> new Card(member, Optional.empty(), Optional.empty()))
                         .toList();
@@ -146,20 +146,20 @@ class TimelineViewTest {
     }
 
     private void poll() {
-        members.accept(List.of(cluster(Standing.FOLLOWER)));
+        members.accept(List.of(cluster(ObservedState.FOLLOWER)));
     }
 
-    private static ClusterView cluster(Standing second) {
-        return new ClusterView(List.of(member("a", Standing.LEADER), member("b", second)), Optional.empty());
+    private static ObservedCluster cluster(ObservedState second) {
+        return new ObservedCluster(List.of(member("a", ObservedState.LEADER), member("b", second)), Optional.empty());
     }
 
-    private static MemberView member(String name, Standing standing) {
+    private static ObservedMember member(String name, ObservedState observedState) {
         OptionalLong one = OptionalLong.of(1);
-        return new MemberView(
-                name, name, Optional.empty(), standing, one, one, one, Optional.empty(), Optional.empty());
+        return new ObservedMember(
+                name, name, Optional.empty(), observedState, one, one, one, Optional.empty(), Optional.empty());
     }
 
-    private void follow(ClusterAccess access) {
+    private void follow(ConnectionSettings access) {
         Session real = new Session(access, _ -> {}, _ -> {}, _ -> {});
         sessions.add(real::close);
         Object session = Proxy.newProxyInstance(

@@ -21,7 +21,7 @@ class FindViewModelTest {
 
     private String where() {
         FindViewModel.Findings now = model.findingsProperty().get();
-        return (now.current() + 1) + " of " + now.places().count();
+        return (now.current() + 1) + " of " + now.matches().count();
     }
 
     private int caret() {
@@ -29,13 +29,13 @@ class FindViewModelTest {
     }
 
     @Test
-    void theFirstPlaceFromTheCursorOnIsChosenAndTheOthersFollow() {
+    void stepsThroughMatchesStartingAtCursor() {
         buffer.show("one two one two one");
         buffer.select(5, 5);
         model.open();
         model.queryProperty().set("one");
         assertThat(where()).isEqualTo("2 of 3");
-        assertThat(buffer.stateProperty().get().chosen()).isEqualTo("one");
+        assertThat(buffer.stateProperty().get().selectedText()).isEqualTo("one");
         model.next();
         assertThat(where()).isEqualTo("3 of 3");
         model.next();
@@ -47,7 +47,7 @@ class FindViewModelTest {
     }
 
     @Test
-    void whatIsChosenIsLookedFor() {
+    void usesSelectionAsQuery() {
         buffer.show("ab xy ab");
         buffer.select(0, 2);
         model.open();
@@ -56,17 +56,17 @@ class FindViewModelTest {
     }
 
     @Test
-    void aChangeOfTheTextIsSearchedAgainAndTheCursorStays() {
+    void searchesAgainAfterEditWithoutMovingCursor() {
         buffer.show("a b");
         model.open();
         model.queryProperty().set("a");
         buffer.replace(3, 3, " a");
-        assertThat(model.findingsProperty().get().places().count()).isEqualTo(2);
+        assertThat(model.findingsProperty().get().matches().count()).isEqualTo(2);
         assertThat(caret()).isEqualTo(5);
     }
 
     @Test
-    void onePlaceIsReplacedAfterTheOther() {
+    void replacesMatchesOneByOne() {
         buffer.show("a-a-a");
         model.open();
         model.queryProperty().set("a");
@@ -81,7 +81,7 @@ class FindViewModelTest {
     }
 
     @Test
-    void allPlacesAreReplacedInOneChange() {
+    void replacesAllMatchesInOneEdit() {
         buffer.show("a-a-a");
         model.open();
         model.queryProperty().set("a");
@@ -93,24 +93,24 @@ class FindViewModelTest {
     }
 
     @Test
-    void nothingIsMarkedAfterTheEndAndTheKeyForNextBeginsAnew() {
+    void closingClearsHighlightsAndFindNextRestartsSearch() {
         buffer.show("a a");
         model.open();
         model.queryProperty().set("a");
         model.end();
-        assertThat(model.findingsProperty().get().places().count()).isZero();
+        assertThat(model.findingsProperty().get().matches().count()).isZero();
         model.next();
         assertThat(where()).isEqualTo("2 of 2");
     }
 
     @Test
-    void aWrongExpressionIsTold() {
+    void reportsInvalidExpression() {
         buffer.show("a");
         model.open();
         model.expressionProperty().set(true);
         model.queryProperty().set("[");
-        assertThat(model.findingsProperty().get().trouble()).containsInstanceOf(TextSearch.Result.Wrong.class);
+        assertThat(model.findingsProperty().get().failure()).containsInstanceOf(TextSearch.Result.InvalidPattern.class);
         model.queryProperty().set("[a]");
-        assertThat(model.findingsProperty().get().trouble()).isEmpty();
+        assertThat(model.findingsProperty().get().failure()).isEmpty();
     }
 }

@@ -20,11 +20,11 @@ class TextSearchTest {
     }
 
     private static int count(Result result) {
-        return ((Result.Found) result).places().count();
+        return ((Result.Found) result).matches().count();
     }
 
     @Test
-    void wordsAreFoundAsTheyStandAndGreatLettersMatterOnlyWhenAskedFor() {
+    void matchesLiterallyWithOptionalCaseSensitivity() {
         assertThat(count(words("a.c").find("A.C abc a.c"))).isEqualTo(2);
         assertThat(count(new TextSearch("a.c", Case.EXACT, Kind.WORDS).find("A.C abc a.c")))
                 .isEqualTo(1);
@@ -32,40 +32,40 @@ class TextSearchTest {
     }
 
     @Test
-    void anExpressionKnowsLinesAndLeavesEmptyPlacesOut() {
+    void regexIsMultilineAndSkipsEmptyMatches() {
         assertThat(count(expression("^b$").find("a\nb\nc"))).isEqualTo(1);
         assertThat(count(expression("x*").find("axxb"))).isEqualTo(1);
-        assertThat(expression("(").find("a")).isInstanceOf(Result.Wrong.class);
+        assertThat(expression("(").find("a")).isInstanceOf(Result.InvalidPattern.class);
     }
 
     @Test
-    void veryManyPlacesAreCut() {
-        Result.Found found = (Result.Found) words("a").find("a".repeat(TextSearch.MOST_FOUND + 1));
-        assertThat(found.isCut()).isTrue();
-        assertThat(found.places().count()).isEqualTo(TextSearch.MOST_FOUND);
+    void limitsMatches() {
+        Result.Found found = (Result.Found) words("a").find("a".repeat(TextSearch.MAX_MATCHES + 1));
+        assertThat(found.isTruncated()).isTrue();
+        assertThat(found.matches().count()).isEqualTo(TextSearch.MAX_MATCHES);
     }
 
     @Test
-    void anExpressionThatNeverEndsIsGivenUp() {
-        long began = System.nanoTime();
+    void abortsRunawayRegex() {
+        long startedAt = System.nanoTime();
         Result slow = expression("(a|a)*\\1c").find("a".repeat(60) + "b");
-        assertThat(slow).isInstanceOf(Result.TooMuch.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(TimedPattern.LONGEST.plusSeconds(5));
-        assertThat(expression("(a|b)*c").find("ab".repeat(500_000))).isInstanceOf(Result.TooMuch.class);
+        assertThat(slow).isInstanceOf(Result.LimitExceeded.class);
+        assertThat(Duration.ofNanos(System.nanoTime() - startedAt)).isLessThan(TimedPattern.TIMEOUT.plusSeconds(5));
+        assertThat(expression("(a|b)*c").find("ab".repeat(500_000))).isInstanceOf(Result.LimitExceeded.class);
     }
 
     @Test
-    void allPlacesAreReplacedAndGroupsStandForWhatTheyFound() {
+    void replacesAllMatchesWithGroupReferences() {
         assertThat(words("$1").replaceAll("$1 $1", "\\0")).isEqualTo(new Result.Replaced("\\0 \\0", 2));
         assertThat(expression("(\\w)=(\\w)").replaceAll("a=b\nc=d", "$2=$1"))
                 .isEqualTo(new Result.Replaced("b=a\nd=c", 2));
-        assertThat(expression("a").replaceAll("a", "$7")).isInstanceOf(Result.Wrong.class);
-        assertThat(words("a").replaceAll("a".repeat(9_000), "x".repeat(1_000))).isInstanceOf(Result.TooMuch.class);
+        assertThat(expression("a").replaceAll("a", "$7")).isInstanceOf(Result.InvalidPattern.class);
+        assertThat(words("a").replaceAll("a".repeat(9_000), "x".repeat(1_000))).isInstanceOf(Result.LimitExceeded.class);
     }
 
     @Test
-    void onePlaceIsReplacedWithWhatStandsAroundItInView() {
+    void singleReplacementSupportsLookaround() {
         assertThat(expression("(?<=a)(b)").replacement("ab ab", 4, 5, "[$1]")).isEqualTo(new Result.Replaced("[b]", 1));
-        assertThat(expression("b").replacement("ab", 0, 1, "x")).isInstanceOf(Result.TooMuch.class);
+        assertThat(expression("b").replacement("ab", 0, 1, "x")).isInstanceOf(Result.LimitExceeded.class);
     }
 }

@@ -66,7 +66,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void whatIsTypedIsTheValue(FxRobot robot) {
+    void typingUpdatesValue(FxRobot robot) {
         show(robot, JSON, true);
         robot.write("x");
         assertThat(pane.valueProperty().get().text()).isEqualTo("x" + JSON);
@@ -76,7 +76,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void aBrokenValueSaysWhereAndLeadsThere(FxRobot robot) {
+    void showsSyntaxErrorAndJumpsToIt(FxRobot robot) {
         show(robot, "{\n  \"a\": ,\n}", false);
         assertThat(text(robot, ".problem-sentence")).contains("line 2, column");
         robot.clickOn("#value-problem");
@@ -84,7 +84,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void findingGoesFromPlaceToPlaceAndEscapeEndsIt(FxRobot robot) {
+    void findStepsThroughMatchesAndEscapeClosesIt(FxRobot robot) {
         show(robot, JSON, false);
         robot.interact(pane.finder()::find);
         robot.write("\"");
@@ -99,7 +99,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void escapeEndsFindingFromTheTextToo(FxRobot robot) {
+    void escapeInTextClosesFindBar(FxRobot robot) {
         show(robot, JSON, false);
         robot.interact(pane.finder()::find);
         robot.interact(pane::focus);
@@ -108,7 +108,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void replacingIsOfferedOnlyWhereItCanBeTyped(FxRobot robot) {
+    void offersReplaceOnlyWhenEditable(FxRobot robot) {
         show(robot, JSON, false);
         robot.interact(pane.finder()::replace);
         assertThat(isShown(robot, "#find-replace-all")).isFalse();
@@ -123,7 +123,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void aLineIsGoneTo(FxRobot robot) {
+    void goesToLine(FxRobot robot) {
         show(robot, JSON, true);
         robot.interact(pane::goToLine);
         robot.write("3:3").push(KeyCode.ENTER);
@@ -132,7 +132,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void whatIsLaidOutForReadingIsSaidAndTakenBack(FxRobot robot) {
+    void prettyPrintedViewShowsNoticeAndCanBeReverted(FxRobot robot) {
         show(robot, "{\"a\":1}", false);
         robot.clickOn("#lay-out");
         assertThat(text(robot, ".problem-sentence")).contains("(read-only)");
@@ -142,7 +142,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void everyControlHasAName(FxRobot robot) {
+    void everyControlHasAccessibleName(FxRobot robot) {
         show(robot, JSON, true);
         robot.interact(pane.finder()::replace);
         for (Node button : robot.lookup(".button, .toggle-button, .menu-button").queryAll()) {
@@ -153,7 +153,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void aDecodedObjectIsLabelledYaml(FxRobot robot) {
+    void labelsDecodedObjectAsYaml(FxRobot robot) {
         robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
         assertThat(text(robot, "#value-format")).isEqualTo("YAML");
         assertThat(robot.lookup("#value-format").query().isDisabled()).isTrue();
@@ -164,7 +164,7 @@ class ValuePaneTest {
     }
 
     @Test
-    void aSecretIsRevealedForOneKeyOnly(FxRobot robot) {
+    void revealsSecretForOneKeyOnly(FxRobot robot) {
         robot.interact(() -> pane.show(Key.of("/a"), Samples.secret("hunter2"), 7));
         robot.clickOn(".reveal-secret");
         robot.interact(pane.finder()::find);

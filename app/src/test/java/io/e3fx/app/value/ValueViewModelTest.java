@@ -47,7 +47,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void theFormatIsToldAndChecked() {
+    void detectsAndValidatesFormat() {
         model.show(Key.of("/a"), Bytes.of("{\"a\": }"));
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
@@ -59,22 +59,22 @@ class ValueViewModelTest {
     }
 
     @Test
-    void aFormatThatWasChosenHoldsForItsKey() {
+    void remembersSelectedFormatPerKey() {
         model.show(Key.of("/a"), Bytes.of("a: 1"));
-        model.choose(Optional.of(Format.YAML));
+        model.selectFormat(Optional.of(Format.YAML));
         model.show(Key.of("/b"), Bytes.of("a: 1"));
-        assertThat(state().chosen()).isEmpty();
+        assertThat(state().selected()).isEmpty();
         model.show(Key.of("/a"), Bytes.of("a: 2"));
         assertThat(state().format()).isEqualTo(Format.YAML);
-        model.choose(Optional.empty());
+        model.selectFormat(Optional.empty());
         assertThat(state().format()).isEqualTo(Format.PLAIN);
     }
 
     @Test
-    void layingOutWithoutADraftChangesOnlyWhatIsShown() {
+    void formattingWithoutDraftChangesOnlyDisplay() {
         String value = "{\"a\":1}";
         model.show(Key.of("/a"), Bytes.of(value));
-        model.layOut();
+        model.prettyPrint();
         settle();
         assertThat(shown()).isEqualTo("{\n  \"a\": 1\n}");
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of(value));
@@ -85,10 +85,10 @@ class ValueViewModelTest {
     }
 
     @Test
-    void layingADraftOutIsOneChangeThatCanBeUndone() {
+    void formattingDraftIsOneUndoableEdit() {
         model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
-        model.layOut();
+        model.prettyPrint();
         settle();
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\n  \"a\": 1\n}"));
         model.buffer().undo();
@@ -96,19 +96,19 @@ class ValueViewModelTest {
     }
 
     @Test
-    void whatIsTypedMeanwhileIsNotOverwritten() {
+    void formattingDoesNotOverwriteConcurrentTyping() {
         model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
         model.setEditable(true);
-        model.layOut();
+        model.prettyPrint();
         model.buffer().replace(5, 6, "2");
         settle();
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\"a\":2}"));
     }
 
     @Test
-    void aBrokenValueIsLeftAndTheReasonIsSaid() {
+    void leavesInvalidValueUnchangedAndReportsError() {
         model.show(Key.of("/a"), Bytes.of("{\"a\":}"));
-        model.layOut();
+        model.prettyPrint();
         settle();
         assertThat(shown()).isEqualTo("{\"a\":}");
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Broken.class);
@@ -117,7 +117,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void base64IsReadAsTextOrBytesAndCanNotBeTypedIntoSo() {
+    void decodesBase64AsReadOnlyTextOrBytes() {
         byte[] bytes = "gr\u00fc\u00dfe".getBytes(StandardCharsets.UTF_8);
         String value = Base64.getEncoder().encodeToString(bytes);
         model.show(Key.of("/a"), Bytes.of(value));
@@ -133,7 +133,7 @@ class ValueViewModelTest {
         assertThat(shown()).isEqualTo("gr\u00c3\u00bc\u00c3\u009fe");
         model.decode(StandardCharsets.US_ASCII);
         settle();
-        assertThat(state().failure()).contains(new ConversionFailure.NoText(StandardCharsets.US_ASCII));
+        assertThat(state().failure()).contains(new ConversionFailure.InvalidText(StandardCharsets.US_ASCII));
         model.showAs(Display.DECODED_BYTES);
         settle();
         assertThat(shown()).startsWith("00000000  67 72 c3 bc");
@@ -144,8 +144,8 @@ class ValueViewModelTest {
     }
 
     @Test
-    void aLargeValueIsLookedAtInTheBackgroundAndLateResultsAreDropped() {
-        String large = "[" + "1,".repeat(ValueViewModel.LITTLE) + "1]";
+    void analysesLargeValueInBackgroundAndDropsStaleResults() {
+        String large = "[" + "1,".repeat(ValueViewModel.MAX_SYNC_HIGHLIGHT_BYTES) + "1]";
         model.show(Key.of("/a"), Bytes.of(large));
         assertThat(shown()).isEqualTo(large);
         assertThat(model.coloursProperty().get().count()).isZero();
@@ -160,7 +160,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void aValueThatChangesOnTheServerIsShownInTheSameWay() {
+    void keepsDisplayModeWhenValueChanges() {
         model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
         model.showAs(Display.BYTES);
         settle();
@@ -171,16 +171,16 @@ class ValueViewModelTest {
     }
 
     @Test
-    void theChosenFormatsAreBounded() {
-        for (int number = 0; number <= ValueChoices.MOST_KEYS; number++) {
-            context.choices().choose(Key.of("/" + number), Optional.of(Format.XML));
+    void limitsRememberedFormats() {
+        for (int number = 0; number <= ValueChoices.MAX_KEYS; number++) {
+            context.choices().selectFormat(Key.of("/" + number), Optional.of(Format.XML));
         }
         assertThat(context.choices().format(Key.of("/0"))).isEmpty();
         assertThat(context.choices().format(Key.of("/1"))).contains(Format.XML);
     }
 
     @Test
-    void bytesThatAreNoTextAreShownAsBytesAndTypedAsDigits() {
+    void showsBinaryDataAsDumpAndEditsItAsHex() {
         model.show(Key.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
@@ -192,7 +192,7 @@ class ValueViewModelTest {
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
         model.buffer().change("ff 0");
         assertThat(model.brokenProperty().get()).isTrue();
-        assertThat(state().failure()).containsInstanceOf(ConversionFailure.NoBytes.class);
+        assertThat(state().failure()).containsInstanceOf(ConversionFailure.InvalidInput.class);
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
         model.showAs(Display.BASE64);
         assertThat(shown()).isEqualTo("/wBigA==");
@@ -207,7 +207,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void whatGzipHasPackedIsReadAndWhatIsDamagedShownAsBytes() throws IOException {
+    void decompressesGzipAndShowsCorruptDataAsBytes() throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write("{\"a\": 1}".getBytes(StandardCharsets.UTF_8));
@@ -221,11 +221,11 @@ class ValueViewModelTest {
         model.show(Key.of("/b"), value.slice(0, 12));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
-        assertThat(state().failure()).containsInstanceOf(ConversionFailure.Damaged.class);
+        assertThat(state().failure()).containsInstanceOf(ConversionFailure.Corrupt.class);
     }
 
     @Test
-    void aDecodedObjectNeverBecomesTheValue() {
+    void decodedObjectNeverReplacesValue() {
         for (Bytes stored : List.of(Samples.secret("hunter2"), Samples.JSON_SECRET)) {
             model.show(Key.of("/secret" + stored.size()), stored, 7);
             settle();
@@ -244,7 +244,7 @@ class ValueViewModelTest {
     }
 
     @Test
-    void aLateDecodingDoesNotReplaceTheNextValue() {
+    void staleDecodingDoesNotReplaceNextValue() {
         model.show(Key.of("/a"), Samples.secret("hunter2"));
         model.show(Key.of("/b"), Bytes.of("text"));
         settle();

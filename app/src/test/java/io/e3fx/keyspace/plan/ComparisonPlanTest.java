@@ -89,7 +89,7 @@ class ComparisonPlanTest {
                         "/app/mine", Kind.ONLY_HERE));
         assertThat(differences.list().stream()
                         .filter(one -> one.kind() == Kind.BLOCKED)
-                        .flatMap(one -> one.obstacle().stream())
+                        .flatMap(one -> one.blocker().stream())
                         .map(TaskFailure.Blocked::cause))
                 .containsExactly(Key.of("/app/way"));
         assertThat(differences.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("none")));
@@ -114,7 +114,7 @@ class ComparisonPlanTest {
         here.put("/app/b", "1");
         here.put("/app/c", "1");
         Differences differences = ofFile("x.env", "a=2\nb=2\nd=2\ne=2\n", "/app", Scope.BOTH);
-        TaskReport report = run(differences.taking(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
+        TaskReport report = run(differences.runFor(Set.of(Key.of("/app/a"), Key.of("/app/c"), Key.of("/app/d"))));
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.applied().done(Texts.load())).isEqualTo("Created 1 key, updated 1 key, deleted 1 key");
         assertThat(here.paths()).containsExactly("/app", "/app/a", "/app/b", "/app/d");
@@ -129,7 +129,7 @@ class ComparisonPlanTest {
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.THERE);
         here.put("/app/a", "theirs");
-        assertThat(run(differences.taking(Set.of(Key.of("/app/a")))).failures())
+        assertThat(run(differences.runFor(Set.of(Key.of("/app/a")))).failures())
                 .singleElement()
                 .isInstanceOf(TaskFailure.Changed.class);
         assertThat(here.value("/app/a")).contains("theirs");
@@ -164,7 +164,7 @@ class ComparisonPlanTest {
                         Kind.BLOCKED,
                         "/app/d",
                         Kind.BLOCKED));
-        assertThat(run(differences.taking(differences.list().stream()
+        assertThat(run(differences.runFor(differences.list().stream()
                                 .map(KeyDifference::key)
                                 .collect(Collectors.toSet())))
                         .isAllDone())

@@ -7,7 +7,7 @@ import io.e3fx.app.fx.Texts;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.plan.Transfer.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -124,9 +124,9 @@ class PlanRunTest {
         keys.put("/a", "a key");
         Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
         assertThat(plan.items())
-                .allSatisfy(item -> assertThat(item.obstacle().map(TaskFailure.Blocked::cause))
+                .allSatisfy(item -> assertThat(item.blocker().map(TaskFailure.Blocked::cause))
                         .contains(Key.of("/a")));
-        assertThat(plan.count(PlanItem.Place.BLOCKED)).isEqualTo(2);
+        assertThat(plan.count(PlanItem.TargetState.BLOCKED)).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -227,7 +227,7 @@ class PlanRunTest {
         Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
         kit.clock().advance(Duration.ofSeconds(60));
         assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
-                .containsExactly(new TaskFailure.RanOut(Key.of("/a")));
+                .containsExactly(new TaskFailure.Expired(Key.of("/a")));
         assertThat(keys.paths()).isEmpty();
     }
 
@@ -257,9 +257,9 @@ class PlanRunTest {
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
         Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
-        assertThat(plan.damaged()).containsExactly(Key.of("/a/k"));
+        assertThat(plan.corrupt()).containsExactly(Key.of("/a/k"));
         assertThat(plan.isPlain()).isFalse();
-        assertThat(plan.count(Place.FREE)).isEqualTo(3);
+        assertThat(plan.count(TargetState.FREE)).isEqualTo(3);
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ class TtlRequestsTest {
 
     @ParameterizedTest
     @EnumSource
-    void theFirstExpiringKeyIsNamed(ApiVersion api) throws Exception {
+    void findsFirstExpiringKey(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a", "v");
         keys.create(Key.of("/b"), Bytes.of("v"), new Ttl.Seconds(60));

@@ -62,7 +62,7 @@ class TtlRunTest {
         keys.put("/b", "2");
         keys.takeWrites();
         kit.clock().advance(Duration.ofMinutes(50));
-        TaskReport report = run(new Change.Longer(HOUR), Notice.TELL, "/a", "/b");
+        TaskReport report = run(new Change.Extend(HOUR), Notice.TELL, "/a", "/b");
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Put) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
@@ -74,7 +74,7 @@ class TtlRunTest {
     void removesTtl(ApiVersion api) {
         keys.use(api);
         keys.write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.of(HOUR)));
-        run(new Change.Forever(), Notice.QUIET, "/a");
+        run(new Change.Remove(), Notice.QUIET, "/a");
         assertThat(keys.node("/a").flatMap(KeyNode::expiration)).isEmpty();
         assertThat(keys.value("/a")).contains("1");
     }
@@ -84,7 +84,7 @@ class TtlRunTest {
         keys.put("/a", "\ufffd");
         assertThat(run(new Change.To(HOUR), Notice.TELL, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
-        assertThat(run(new Change.Forever(), Notice.QUIET, "/a").failures())
+        assertThat(run(new Change.Remove(), Notice.QUIET, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
         assertThat(run(new Change.To(HOUR), Notice.QUIET, "/a").isAllDone()).isTrue();
     }

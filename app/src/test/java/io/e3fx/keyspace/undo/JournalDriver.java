@@ -13,12 +13,12 @@ public final class JournalDriver {
 
     public static JournaledKeys journaled(KeyAccess keys, Scheduler clock) {
         JournalLimits limits = JournalLimits.defaults();
-        return new JournaledKeys(keys, new JournalKeeper(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
+        return new JournaledKeys(keys, new JournalHolder(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
     }
 
     public static Job undo(JournaledKeys keys) {
-        JournalEntry entry = keys.keeper().journal().nextUndo().orElseThrow();
+        JournalEntry entry = keys.journalHolder().journal().nextUndo().orElseThrow();
         return monitor ->
-                new UndoRun(keys.persistent(monitor::isCancelled), entry, Journal.Direction.UNDO).run(monitor);
+                new UndoRun(keys.withRetries(monitor::isCancelled), entry, Journal.Direction.UNDO).run(monitor);
     }
 }

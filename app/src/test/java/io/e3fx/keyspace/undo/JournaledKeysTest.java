@@ -9,7 +9,7 @@ import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -53,10 +53,10 @@ class JournaledKeysTest {
 
     private final KitKeys cluster = new KitKeys(kit, ApiVersion.V3);
     private final List<Event> silentEvents = new ArrayList<>();
-    private final JournalKeeper keeper = new JournalKeeper(LIMITS, () -> {});
+    private final JournalHolder journalHolder = new JournalHolder(LIMITS, () -> {});
     private final OwnWrites own = new OwnWrites(3);
     private final VirtualScheduler clock = kit.clock();
-    private final JournaledKeys keys = new JournaledKeys(cluster, keeper, LIMITS, clock, silentEvents::add, own);
+    private final JournaledKeys keys = new JournaledKeys(cluster, journalHolder, LIMITS, clock, silentEvents::add, own);
 
     @ParameterizedTest
     @EnumSource
@@ -89,7 +89,7 @@ class JournaledKeysTest {
         send(RawRequest.ofKey("GET", "/k"), 200, "{}");
         RawRequest delete = RawRequest.ofKey("DELETE", "/k");
         send(delete, 404, "{\"errorCode\":100,\"message\":\"Key not found\"}");
-        assertThat(keeper.journal().entries()).isEmpty();
+        assertThat(journalHolder.journal().entries()).isEmpty();
         EtcdException lost = new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, "cut");
         assertThatThrownBy(() -> keys.<RawReply>run(
                         delete,
@@ -98,7 +98,7 @@ class JournaledKeysTest {
                         },
                         reply -> reply))
                 .isSameAs(lost);
-        assertThat(keeper.journal().entries())
+        assertThat(journalHolder.journal().entries())
                 .singleElement()
                 .satisfies(entry ->
                         assertThat(entry.items().getFirst().change().kind()).isEqualTo(Change.Kind.UNANSWERED));
@@ -113,7 +113,7 @@ class JournaledKeysTest {
                 200,
                 "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3},"
                         + "\"prevNode\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":3,\"createdIndex\":3}}");
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRefusal.UNREAD));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.UNREAD));
         assertThat(cluster.paths()).isEmpty();
     }
 
@@ -152,12 +152,12 @@ class JournaledKeysTest {
     }
 
     @Test
-    void rawV3RequestIsOwnOnlyIfItWrote() throws Exception {
+    void rawV3RequestCountsAsOwnChangeOnlyIfItWrites() throws Exception {
         String nothing = "{\"header\":{\"revision\":\"7\"},\"succeeded\":true}";
         String one = "{\"header\":{\"revision\":\"8\"},\"responses\":[{\"response_put\":{}}]}";
-        for (String answer : List.of(nothing, one)) {
+        for (String response : List.of(nothing, one)) {
             RawRequest transaction = RawRequest.parse("POST", "/v3/kv/txn", Optional.of("{\"compare\":[]}"));
-            send(transaction, 200, answer);
+            send(transaction, 200, response);
         }
         assertThat(own.activity(Key.of("/k"), 7)).as("someone else's").isEmpty();
         assertThat(own.activity(Key.of("/k"), 8)).contains(TaskLabel.Activity.REQUEST);
@@ -190,13 +190,13 @@ class JournaledKeysTest {
         assertThat(cluster.value("/k")).contains("1");
         undo();
         assertThat(cluster.value("/k")).isEmpty();
-        assertThat(keeper.journal().nextUndo()).isEmpty();
+        assertThat(journalHolder.journal().nextUndo()).isEmpty();
         redo();
         redo();
         assertThat(cluster.value("/k")).contains("2");
         redo();
         assertThat(cluster.value("/k")).isEmpty();
-        assertThat(keeper.journal().nextRedo()).isEmpty();
+        assertThat(journalHolder.journal().nextRedo()).isEmpty();
     }
 
     @ParameterizedTest
@@ -213,7 +213,7 @@ class JournaledKeysTest {
             assertThat(changed.now().flatMap(KeyNode::value)).contains(Bytes.of("theirs"));
         });
         assertThat(cluster.value("/k")).contains("theirs");
-        assertThat(keeper.journal().nextUndo())
+        assertThat(journalHolder.journal().nextUndo())
                 .as("the next undo takes another")
                 .isEmpty();
     }
@@ -279,20 +279,20 @@ class JournaledKeysTest {
         }
         keys.write(new Write.DeletePrefix(Key.of("/d")));
         assertThat(cluster.paths()).isEmpty();
-        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
+        assertThat(keys.isUndoable(keys.journalHolder().journal().entries().getLast().number()))
                 .isFalse();
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRefusal.TOO_LARGE));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.TOO_LARGE));
     }
 
     @Test
     void undoesGroupedChangesAsOneEntry() {
         cluster.use(ApiVersion.V2);
         cluster.put("/a/k", "1");
-        KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        KeyAccess move = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         move.create(Key.of("/b/k"), Bytes.of("1"), Ttl.NONE);
         move.write(new Write.Delete(Key.of("/a/k"), Guard.modRevision(index("/a/k"))));
         move.write(new DirectoryWrite.Delete(Key.of("/a")));
-        assertThat(keeper.journal().entries()).hasSize(1);
+        assertThat(journalHolder.journal().entries()).hasSize(1);
         assertThat(undo().doneCount()).isEqualTo(3);
         assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b");
     }
@@ -332,7 +332,7 @@ class JournaledKeysTest {
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
         keys.write(new Write.Delete(Key.of("/k"), Guard.modRevision(index("/k"))));
         clock.advance(Duration.ofSeconds(60));
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.EXPIRED));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRejection.EXPIRED));
     }
 
     @Test
@@ -360,20 +360,20 @@ class JournaledKeysTest {
         cluster.member().kill();
         assertThat(keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read)).isInstanceOf(WriteOutcome.Rejected.class);
         cluster.member().start();
-        assertThat(keeper.journal().entries()).isEmpty();
+        assertThat(journalHolder.journal().entries()).isEmpty();
 
         cluster.traffic().dropNextResponse(SentRequest::isWrite, cluster.member()::kill);
         keys.save(Key.of("/k"), Bytes.of("1"), Ttl.NONE, read);
         cluster.member().start();
         assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRefusal.OUTCOME_UNKNOWN));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRejection.OUTCOME_UNKNOWN));
     }
 
     @ParameterizedTest
     @EnumSource
     void undoStopsWhileUnreachableAndCanBeResumed(ApiVersion api) {
         cluster.use(api);
-        KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
+        KeyAccess both = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.COPY, "/"));
         both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
         cluster.member().kill();
@@ -389,9 +389,9 @@ class JournaledKeysTest {
     void newChangeClearsRedo() {
         keys.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         undo();
-        assertThat(keeper.journal().nextRedo()).isPresent();
+        assertThat(journalHolder.journal().nextRedo()).isPresent();
         keys.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE);
-        assertThat(keeper.journal().nextRedo()).isEmpty();
+        assertThat(journalHolder.journal().nextRedo()).isEmpty();
     }
 
     @Test
@@ -399,13 +399,13 @@ class JournaledKeysTest {
         for (String key : List.of("/1", "/2", "/3")) {
             keys.create(Key.of(key), Bytes.of(""), Ttl.NONE);
         }
-        assertThat(keeper.journal().entries()).hasSize(3);
+        assertThat(journalHolder.journal().entries()).hasSize(3);
         keys.create(Key.of("/4"), Bytes.of(""), Ttl.NONE);
-        assertThat(keeper.journal().entries())
+        assertThat(journalHolder.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/2", "/3", "/4");
         keys.create(Key.of("/5"), Bytes.of("x".repeat(200)), Ttl.NONE);
-        assertThat(keeper.journal().entries())
+        assertThat(journalHolder.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/5");
     }
@@ -415,9 +415,9 @@ class JournaledKeysTest {
         cluster.use(ApiVersion.V2);
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);
-        JournalEntry entry = keeper.journal().entries().getFirst();
-        assertThat(UndoRun.damaged(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
-        assertThat(UndoRun.damaged(entry, Direction.REDO)).isEmpty();
+        JournalEntry entry = journalHolder.journal().entries().getFirst();
+        assertThat(UndoRun.corrupt(entry, Direction.UNDO)).containsExactly(Key.of("/k"));
+        assertThat(UndoRun.corrupt(entry, Direction.REDO)).isEmpty();
     }
 
     @Test
@@ -433,10 +433,10 @@ class JournaledKeysTest {
     @Test
     void cancelledUndoLeavesRemainingChanges() {
         cluster.use(ApiVersion.V2);
-        KeyAccess both = keys.together(new TaskLabel(TaskLabel.Activity.COPY, "/"));
+        KeyAccess both = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.COPY, "/"));
         both.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         both.create(Key.of("/b"), Bytes.of("2"), Ttl.NONE);
-        JournalEntry entry = keeper.journal().entries().getFirst();
+        JournalEntry entry = journalHolder.journal().entries().getFirst();
         TaskReport report = clock.call(() -> new UndoRun(keys, entry, Direction.UNDO).run(new Job.Monitor() {
             @Override
             public boolean isCancelled() {
@@ -456,13 +456,13 @@ class JournaledKeysTest {
     void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
         cluster.use(ApiVersion.V2);
         cluster.put("/a", "1");
-        KeyAccess move = keys.together(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        KeyAccess move = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         cluster.traffic().dropNextResponse(SentRequest.named("DELETE"), cluster.member()::kill);
         Mutation.Group group =
                 Mutation.Group.of(Write.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE), Write.delete(Key.of("/a")));
         clock.call(Executors.callable(() -> move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {})));
         cluster.member().start();
-        assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRefusal.ONLY_COPY));
+        assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRejection.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }
 
@@ -471,11 +471,11 @@ class JournaledKeysTest {
     }
 
     private TaskReport undo() {
-        return run(keeper.journal().nextUndo(), Direction.UNDO);
+        return run(journalHolder.journal().nextUndo(), Direction.UNDO);
     }
 
     private TaskReport redo() {
-        return run(keeper.journal().nextRedo(), Direction.REDO);
+        return run(journalHolder.journal().nextRedo(), Direction.REDO);
     }
 
     private TaskReport run(Optional<JournalEntry> entry, Direction direction) {

@@ -2,7 +2,7 @@ package io.e3fx.keyspace.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.testkit.SentRequest;
@@ -22,17 +22,17 @@ class KitV3WritesTest extends V3WritesScenarios {
 
     @BeforeEach
     void connectToKit() {
-        connect(ClusterAccess.of(cluster.endpoints()).in(kit.environment()), (V3Client)
+        connect(ConnectionSettings.of(cluster.endpoints()).in(kit.environment()), (V3Client)
                 cluster.otherClient(ApiVersion.V3));
     }
 
     @Override
-    AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile) {
+    AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable concurrently) {
         AtomicBoolean wasLost = new AtomicBoolean();
         cluster.traffic().dropNextResponse(SentRequest::isWrite, () -> {
             assertThat(isApplied.getAsBoolean()).isTrue();
             wasLost.set(true);
-            meanwhile.run();
+            concurrently.run();
         });
         return wasLost;
     }

@@ -27,7 +27,7 @@ final class ModelFaults {
     private Kind kind = Kind.NONE;
     private String marker = "";
     private int skippedRequests;
-    private Runnable meanwhile = () -> {};
+    private Runnable concurrently = () -> {};
     private boolean dropsResponse;
     private int requestsUntilDelivery = -1;
     private int injectedCount;
@@ -44,7 +44,7 @@ final class ModelFaults {
         kind = fault;
         marker = text;
         skippedRequests = skipped;
-        meanwhile = action;
+        concurrently = action;
     }
 
     /** Injects nothing more, and lets a delayed request arrive. */
@@ -59,26 +59,26 @@ final class ModelFaults {
         return injectedCount;
     }
 
-    private synchronized CuttableProxy.Fate request(String bytes) {
+    private synchronized CuttableProxy.ProxyAction request(String bytes) {
         if (!bytes.contains(marker)) {
-            return CuttableProxy.Fate.FORWARD;
+            return CuttableProxy.ProxyAction.FORWARD;
         }
         if (requestsUntilDelivery-- == 0) {
             proxy.deliverDelayed();
         }
         if (kind == Kind.NONE || skippedRequests-- > 0) {
-            return CuttableProxy.Fate.FORWARD;
+            return CuttableProxy.ProxyAction.FORWARD;
         }
         Kind fault = kind;
         kind = Kind.NONE;
         injectedCount++;
         if (fault == Kind.DROP_RESPONSE) {
             dropsResponse = true;
-            return CuttableProxy.Fate.FORWARD;
+            return CuttableProxy.ProxyAction.FORWARD;
         }
-        meanwhile.run();
+        concurrently.run();
         requestsUntilDelivery = fault == Kind.DELAY_REQUEST ? injectedCount % 4 : -1;
-        return fault == Kind.DROP_REQUEST ? CuttableProxy.Fate.DROP : CuttableProxy.Fate.DELAY;
+        return fault == Kind.DROP_REQUEST ? CuttableProxy.ProxyAction.DROP : CuttableProxy.ProxyAction.DELAY;
     }
 
     private synchronized boolean response() {
@@ -86,7 +86,7 @@ final class ModelFaults {
             return false;
         }
         dropsResponse = false;
-        meanwhile.run();
+        concurrently.run();
         return true;
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 /**
  * An operation of the model test after its preview.
  *
- * @param asked the groups of edits that the user has confirmed
+ * @param requested the groups of edits that the user has confirmed
  * @param countsGroups false if a step of the report may be a whole directory
  */
-record ModelOperation(String name, List<List<Edit>> asked, boolean countsGroups, Function<KeyAccess, Job> job) {}
+record ModelOperation(String name, List<List<Edit>> requested, boolean countsGroups, Function<KeyAccess, Job> job) {}

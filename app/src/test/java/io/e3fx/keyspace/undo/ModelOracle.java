@@ -48,10 +48,10 @@ final class ModelOracle {
      * @param preempted deletes that the other client made instead; after a lost response the app cannot tell the
      *     difference
      * @param left the groups that were not applied
-     * @param disturbed the keys that the other client wrote
+     * @param foreignKeys the keys that the other client wrote
      */
     record Verdict(
-            List<List<Edit>> applied, List<List<Edit>> preempted, List<List<Edit>> left, Set<String> disturbed) {}
+            List<List<Edit>> applied, List<List<Edit>> preempted, List<List<Edit>> left, Set<String> foreignKeys) {}
 
     private final ModelCluster cluster;
     private final String directory;
@@ -62,8 +62,8 @@ final class ModelOracle {
     }
 
     /** Asserts that the app's revisions after this one consist of whole groups, each at most once, and of nothing else. */
-    Verdict judge(List<List<Edit>> asked, long sinceRevision, Set<Long> foreignRevisions) {
-        List<List<Edit>> left = new ArrayList<>(asked);
+    Verdict judge(List<List<Edit>> requested, long sinceRevision, Set<Long> foreignRevisions) {
+        List<List<Edit>> left = new ArrayList<>(requested);
         List<List<Edit>> applied = new ArrayList<>();
         Set<Edit> foreign = new HashSet<>();
         Map<String, Entry> before = cluster.snapshot(directory, sinceRevision).keys();
@@ -87,7 +87,7 @@ final class ModelOracle {
             assertThat(edits.values())
                     .as(
                             "a value lost, a lease changed or a write overwritten at revision %d; asked: %s",
-                            revision, asked)
+                            revision, requested)
                     .isEmpty();
         }
         List<List<Edit>> preempted = left.stream().filter(foreign::containsAll).toList();

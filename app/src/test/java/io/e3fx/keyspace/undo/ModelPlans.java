@@ -107,14 +107,14 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                 edit.before().equals(edit.after()) || !user.isPermitted().test(edit.key()));
 
         List<Key> offered = preview.list().stream()
-                .filter(row -> row.kind().isPossible())
+                .filter(row -> row.kind().isApplicable())
                 .map(KeyDifference::key)
                 .toList();
         assertThat(offered.stream().map(Key::text))
                 .as("the rows of %s with %s", name, shown)
                 .containsExactlyInAnyOrderElementsOf(
                         edits.stream().map(Edit::key).toList());
-        Plan plan = preview.taking(Set.copyOf(offered));
+        Plan plan = preview.runFor(Set.copyOf(offered));
         assertThat(plan.tally().counts())
                 .as("the confirmation of %s", name)
                 .isEqualTo(edits.stream()

@@ -107,11 +107,11 @@ final class ModelRun {
         this.admin = new User(session, _ -> true);
         this.restricted =
                 new User(restrictedSession, key -> !key.startsWith(root + "/a/sub/") && !key.equals(root + "/c"));
-        this.keys = journaled(session, new JournalKeeper(JournalLimits.defaults(), () -> {}));
+        this.keys = journaled(session, new JournalHolder(JournalLimits.defaults(), () -> {}));
     }
 
-    private static JournaledKeys journaled(KeyspaceSession of, JournalKeeper keeper) {
-        return new JournaledKeys(of.keys(), keeper, JournalLimits.defaults(), CLOCK, _ -> {}, new OwnWrites());
+    private static JournaledKeys journaled(KeyspaceSession of, JournalHolder journalHolder) {
+        return new JournaledKeys(of.keys(), journalHolder, JournalLimits.defaults(), CLOCK, _ -> {}, new OwnWrites());
     }
 
     /** The operations so far, with their faults and reports. */
@@ -175,21 +175,21 @@ final class ModelRun {
             public void received(long bytes) {}
         });
         assertThat(listed).as("directories that span several permitted ranges").containsExactly("a", "b", "c");
-        runUndisturbed(
+        runWithoutFaults(
                 plans(admin).compare(restricted, root + "/a", root + "/b").orElseThrow());
         cluster.put(root + "/c/1", "overwritten", leases.getFirst());
         cluster.delete(root + "/c");
         cluster.delete(root + "/c/2/x");
-        runUndisturbed(plans(admin).restore(backup.session(), backup.keys(), root, revokedLeases));
-        runUndisturbed(plans(admin)
+        runWithoutFaults(plans(admin).restore(backup.session(), backup.keys(), root, revokedLeases));
+        runWithoutFaults(plans(admin)
                 .importCsv(folder.resolve("keys.csv"), Map.of("2/x/y", "imported"), root + "/c", Scope.THERE));
     }
 
-    private void runUndisturbed(ModelOperation operation) {
+    private void runWithoutFaults(ModelOperation operation) {
         long revision = cluster.revision();
         log.add(operation.name());
         TaskReport report = operation.job().apply(session.keys()).run(new Unwatched());
-        Verdict verdict = oracle.judge(operation.asked(), revision, Set.of());
+        Verdict verdict = oracle.judge(operation.requested(), revision, Set.of());
         assertThat(verdict.left()).isEmpty();
         checkReport(report, verdict, true);
     }
@@ -245,7 +245,7 @@ final class ModelRun {
             default -> setTtl(key, shown);
         };
         JournaledKeys together =
-                journaled(user.session(), keys.keeper()).together(new TaskLabel(Activity.MOVE, operation.name()));
+                journaled(user.session(), keys.journalHolder()).asOneEntry(new TaskLabel(Activity.MOVE, operation.name()));
         Verdict verdict = execute(operation, together, revision);
         for (List<Edit> group : verdict.left()) {
             if (needsForbiddenLease(group, user, revision)) {
@@ -253,7 +253,7 @@ final class ModelRun {
             }
             assertThat(group.stream().map(Edit::key))
                     .as("a group is left only because of a conflict")
-                    .anyMatch(verdict.disturbed()::contains);
+                    .anyMatch(verdict.foreignKeys()::contains);
         }
         List<List<Edit>> groups = new ArrayList<>(verdict.applied());
         groups.addAll(verdict.preempted());
@@ -276,22 +276,22 @@ final class ModelRun {
     }
 
     private void take(Direction direction) {
-        Journal journal = keys.keeper().journal();
+        Journal journal = keys.journalHolder().journal();
         Optional<JournalEntry> entry = direction == Direction.UNDO ? journal.nextUndo() : journal.nextRedo();
         if (entry.isEmpty()) {
             return;
         }
         Recorded original = recorded.get(entry.get().number());
-        List<List<Edit>> asked = original.groups().stream()
+        List<List<Edit>> requested = original.groups().stream()
                 .map(group -> group.stream()
                         .map(edit -> direction == Direction.UNDO ? edit.inverse() : edit)
                         .toList())
                 .toList();
         ModelOperation operation = new ModelOperation(
                 direction + " of " + entry.get().label().subject(),
-                asked,
+                requested,
                 true,
-                _ -> new UndoRun(keys.persistent(() -> false), entry.get(), direction));
+                _ -> new UndoRun(keys.withRetries(() -> false), entry.get(), direction));
         Verdict verdict = execute(operation, keys, cluster.revision());
         if (foreignRevisions.stream().allMatch(revision -> revision <= original.revision())) {
             assertThat(verdict.left()).as("nobody has interfered").isEmpty();
@@ -301,7 +301,7 @@ final class ModelRun {
     /** Runs an operation with an injected fault and a concurrent writer, and compares its report with the cluster. */
     private Verdict execute(ModelOperation operation, KeyAccess access, long previewRevision) {
         List<String> involved =
-                operation.asked().stream().flatMap(List::stream).map(Edit::key).toList();
+                operation.requested().stream().flatMap(List::stream).map(Edit::key).toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
         // etcd cannot guard a create against a key that was created and deleted again, so a delayed create would be
         // applied after the delete.
@@ -309,16 +309,16 @@ final class ModelRun {
         if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
             foreignWrite(involved, true).run();
         }
-        Runnable meanwhile = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
+        Runnable concurrently = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
         // A TTL task reads its key first, and a write before that would be a different operation.
         int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
         faults.arm(fault, root, skipped, () -> {
             foreignRevisions.add(cluster.put("/barrier", "", 0));
-            meanwhile.run();
+            concurrently.run();
         });
         log.add(operation.name() + " with " + fault);
         TaskReport report =
-                operation.job().apply(access.persistent(() -> false)).run(new Unwatched());
+                operation.job().apply(access.withRetries(() -> false)).run(new Unwatched());
         faults.disarm();
         log.add("  %d of %d done, left: %s"
                 .formatted(
@@ -327,7 +327,7 @@ final class ModelRun {
                         report.failures().stream()
                                 .map(failure -> failure.getClass().getSimpleName() + " " + failure.key())
                                 .toList()));
-        Verdict verdict = oracle.judge(operation.asked(), previewRevision, foreignRevisions);
+        Verdict verdict = oracle.judge(operation.requested(), previewRevision, foreignRevisions);
         checkReport(report, verdict, operation.countsGroups());
         return verdict;
     }
@@ -346,7 +346,7 @@ final class ModelRun {
                 report.failures().stream().map(failure -> failure.key().text()).collect(Collectors.toSet());
         assertThat(verdict.applied().stream().flatMap(List::stream).map(Edit::key))
                 .as("keys reported as left")
-                .noneMatch(key -> failed.contains(key) && !verdict.disturbed().contains(key));
+                .noneMatch(key -> failed.contains(key) && !verdict.foreignKeys().contains(key));
     }
 
     private ModelOperation restore(ModelPlans plans, Backup backup) throws Exception {
@@ -381,7 +381,7 @@ final class ModelRun {
     private ModelOperation transfer(Transfer.Kind kind, String source, String target, Map<String, Entry> shown)
             throws Exception {
         OnExisting onExisting = pick(List.of(OnExisting.SKIP, OnExisting.OVERWRITE));
-        List<List<Edit>> asked = new ArrayList<>();
+        List<List<Edit>> requested = new ArrayList<>();
         for (String key : atOrBelow(source, shown)) {
             String moved = target + key.substring(source.length());
             Optional<Entry> entry = Optional.of(shown.get(key));
@@ -392,12 +392,12 @@ final class ModelRun {
             }
             Edit put = new Edit(moved, there, entry);
             Edit delete = new Edit(key, entry, Optional.empty());
-            asked.add(kind == Transfer.Kind.COPY ? List.of(put) : List.of(put, delete));
+            requested.add(kind == Transfer.Kind.COPY ? List.of(put) : List.of(put, delete));
         }
         Plan plan = new Planner(keys, LIMITS, CLOCK).plan(Transfer.to(kind, Key.of(source), Key.of(target)));
         return new ModelOperation(
                 kind + " " + source + " to " + target + ", " + onExisting,
-                asked,
+                requested,
                 true,
                 access -> new PlanRun(access, plan.with(onExisting), LIMITS, CLOCK));
     }
@@ -405,12 +405,12 @@ final class ModelRun {
     private ModelOperation delete(String path, Map<String, Entry> shown) throws Exception {
         OptionalLong revision = session.revision();
         KeyNode node = read(Key.of(path));
-        List<List<Edit>> asked = atOrBelow(path, shown).stream()
+        List<List<Edit>> requested = atOrBelow(path, shown).stream()
                 .map(key -> List.of(new Edit(key, Optional.of(shown.get(key)), Optional.empty())))
                 .toList();
         return new ModelOperation(
                 "DELETE " + path,
-                asked,
+                requested,
                 false,
                 access -> new PlanRun(access, Plan.deleting(List.of(node), revision), LIMITS, CLOCK));
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.session.AddressMap;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Session;
 import io.e3fx.keyspace.formats.KeyNaming;
-import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -85,7 +85,7 @@ abstract class MutationModelIT {
         try (TestKit kit = new TestKit()) {
             TestCluster destination = kit.cluster();
             try (Session target = new Session(
-                    ClusterAccess.of(destination.endpoints()).in(kit.environment()), _ -> {}, _ -> {}, _ -> {})) {
+                    ConnectionSettings.of(destination.endpoints()).in(kit.environment()), _ -> {}, _ -> {}, _ -> {})) {
                 KeyAccess v2 = target.keys();
                 OperationLimits limits = OperationLimits.defaults();
                 Plan plan = new Planner(v2, limits, InstantSource.system())
@@ -109,11 +109,11 @@ abstract class MutationModelIT {
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
         assertThatThrownBy(() ->
                         plans.planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.THERE))
-                .isInstanceOf(UnfitFileException.class);
+                .isInstanceOf(InvalidFileException.class);
     }
 
     private static Session session(CuttableProxy proxy, String user) {
-        ClusterAccess access = new ClusterAccess(
+        ConnectionSettings access = new ConnectionSettings(
                         Endpoint.parseList(proxy.url()),
                         Optional.of(new Credentials(user, user)),
                         Optional.empty(),

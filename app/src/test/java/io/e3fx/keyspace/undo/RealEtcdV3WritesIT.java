@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Session;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.plan.Transfer.Kind;
@@ -58,12 +58,12 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
         proxy = new CuttableProxy();
         proxy.connect(member.port());
         connect(
-                ClusterAccess.of(Endpoint.parseList(proxy.url())),
+                ConnectionSettings.of(Endpoint.parseList(proxy.url())),
                 new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults()));
     }
 
     @Test
-    void aKeyHasATtlUntilItIsGone() throws Exception {
+    void reportsTtlUntilKeyExpires() throws Exception {
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(2)))
                 .isInstanceOf(WriteOutcome.Applied.class);
         for (var found = keys.read(Key.of("/a")).node();
@@ -74,28 +74,28 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void aDirectoryDeleteIsNotCreditedWithTheDeleteOfAKeyThatItWouldHaveKept() throws Exception {
+    void doesNotMistakeOtherClientsDeleteForOwnDirectoryDelete() throws Exception {
         put("/d/1", "v");
         PlanRun previewed = deletion("/d");
         put("/d/1", "theirs");
         proxy.interceptRequests(bytes -> {
             if (!bytes.contains("/d/") || value("/d/1").isEmpty()) {
-                return CuttableProxy.Fate.FORWARD;
+                return CuttableProxy.ProxyAction.FORWARD;
             }
             delete("/d/1");
-            return CuttableProxy.Fate.DROP;
+            return CuttableProxy.ProxyAction.DROP;
         });
 
         assertThat(previewed.run(MONITOR).doneCount()).isZero();
-        assertThat(keys.keeper().journal().entries()).isEmpty();
+        assertThat(keys.journalHolder().journal().entries()).isEmpty();
     }
 
     @Test
-    void aDelayedRequestThatOvertakesItsRepetitionIsReportedAsApplied() throws Exception {
+    void reportsSuccessWhenDelayedRequestOvertakesRetry() throws Exception {
         AtomicInteger sent = new AtomicInteger();
         proxy.interceptRequests(bytes -> {
             if (bytes.contains("delayed value") && sent.incrementAndGet() == 1) {
-                return CuttableProxy.Fate.DELAY;
+                return CuttableProxy.ProxyAction.DELAY;
             }
             if (bytes.contains("delayed value")) {
                 proxy.deliverDelayed();
@@ -103,7 +103,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
                     Thread.onSpinWait();
                 }
             }
-            return CuttableProxy.Fate.FORWARD;
+            return CuttableProxy.ProxyAction.FORWARD;
         });
 
         assertThat(task(Activity.WRITE).create(Key.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
@@ -113,9 +113,9 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void operationsAdaptToTheLimitsOfTheServer(@TempDir Path folder) throws Exception {
+    void adaptsToServerLimits(@TempDir Path folder) throws Exception {
         try (OneMember limited = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=64", "--max-request-bytes=100000");
-                Session there = session(ClusterAccess.of(
+                Session there = session(ConnectionSettings.of(
                         Endpoint.parseList(limited.awaitServing().url())))) {
             keys = journaled(there);
             assertAllDone(run(restore(80, i -> "/d/" + i, 1, _ -> 0)), 80);
@@ -132,9 +132,9 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void anOperationWithinRaisedLimitsIsOneRevision(@TempDir Path folder) throws Exception {
+    void usesOneRevisionWithinRaisedLimits(@TempDir Path folder) throws Exception {
         try (OneMember raised = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=1000");
-                Session there = session(ClusterAccess.of(
+                Session there = session(ConnectionSettings.of(
                         Endpoint.parseList(raised.awaitServing().url())))) {
             keys = journaled(there);
 
@@ -145,13 +145,13 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Override
-    AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile) {
+    AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable concurrently) {
         AtomicBoolean wasLost = new AtomicBoolean();
         proxy.dropResponseIf(() -> {
             boolean drops = !wasLost.get() && isApplied.getAsBoolean();
             if (drops) {
                 wasLost.set(true);
-                meanwhile.run();
+                concurrently.run();
             }
             return drops;
         });

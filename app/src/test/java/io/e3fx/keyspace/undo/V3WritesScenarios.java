@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ClusterAccess;
+import io.e3fx.app.session.ConnectionSettings;
 import io.e3fx.app.session.Deletion;
 import io.e3fx.app.session.RawRequests;
 import io.e3fx.app.session.Session;
@@ -23,7 +23,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.launcher.client.ApiVersion;
 import io.e3fx.launcher.client.Bytes;
@@ -80,10 +80,10 @@ abstract class V3WritesScenarios {
     JournaledKeys keys;
 
     /** Drops the first response after a write is applied; the result says whether that has happened. */
-    abstract AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable meanwhile);
+    abstract AtomicBoolean loseResponseWhen(BooleanSupplier isApplied, Runnable concurrently);
 
     /** Deletes all keys. The other client must not be subject to faults. */
-    void connect(ClusterAccess access, V3Client otherClient) {
+    void connect(ConnectionSettings access, V3Client otherClient) {
         clock = access.environment().scheduler();
         session = session(access);
         other = otherClient;
@@ -143,7 +143,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void undoOfAnEditOrOfATtlChangeKeepsTheLease() throws Exception {
+    void undoOfEditOrTtlChangeKeepsLease() throws Exception {
         long lease = putLeased("/a");
         for (Ttl ttl : List.of(new Ttl.Unchanged(Optional.empty()), new Ttl.Seconds(600), Ttl.NONE)) {
             keys.save(Key.of("/a"), Bytes.of("edited"), ttl, read("/a").modRevision());
@@ -159,7 +159,7 @@ abstract class V3WritesScenarios {
         keys.write(Write.delete(Key.of("/a")));
         other.leases().revoke(lease);
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible(Key.of("/a"), UndoRefusal.EXPIRED));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/a"), UndoRejection.EXPIRED));
         assertThat(value("/a")).isEmpty();
     }
 
@@ -222,7 +222,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void countsTheKeysOfADirectoryThatIsLeftAsAWhole() throws Exception {
+    void countsAllKeysOfUndeletedDirectory() throws Exception {
         List.of("/d/1", "/d/2", "/d/3").forEach(key -> put(key, "v"));
         OptionalLong previewed = OptionalLong.of(revision());
         put("/d/3", "theirs");
@@ -259,7 +259,7 @@ abstract class V3WritesScenarios {
         put("/a/one", "1");
         put("/a/sub/two", "2");
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).failures()).isEmpty();
-        assertThat(keys.isUndoable(keys.keeper().journal().entries().getLast().number()))
+        assertThat(keys.isUndoable(keys.journalHolder().journal().entries().getLast().number()))
                 .isTrue();
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();
@@ -280,7 +280,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aMoveAndItsUndoAreOneRevisionEachAndCountOnlyKeys() throws Exception {
+    void moveAndUndoEachUseOneRevisionAndCountOnlyKeys() throws Exception {
         for (String key : List.of("/a", "/a/1", "/a/x/2", "/a/x/y/3")) {
             put(key, "v");
         }
@@ -345,7 +345,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aSaveWithALostResponseIsFoundEvenIfItWasOverwritten() throws Exception {
+    void detectsAppliedSaveAfterLostResponseAndOverwrite() throws Exception {
         put("/a", "old");
         long shown = read("/a").modRevision();
         loseResponseWhen(() -> value("/a").equals("mine"), () -> put("/a", "theirs"));
@@ -359,7 +359,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aCreateWithALostResponseIsNotRepeatedAfterSomeoneDeletedTheKey() {
+    void doesNotRetryCreateAfterLostResponseAndConcurrentDelete() {
         loseResponseWhen(() -> value("/a").equals("v"), () -> delete("/a"));
 
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
@@ -367,7 +367,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void requestsSentByHandAreUndone() throws Exception {
+    void undoesRawRequests() throws Exception {
         long lease = putLeased("/a", "/d/1", "/d/2");
 
         assertThat(send("put", "{'key':'L2E=','value':'eA=='}")).doesNotContain("prev_kv");
@@ -379,7 +379,7 @@ abstract class V3WritesScenarios {
                         + "'failure':[{'request_put':{'key':'L2M=','value':'eA=='}}]}");
         send("deleterange", "{'key':'L2M='}");
 
-        List<JournalEntry> entries = keys.keeper().journal().entries();
+        List<JournalEntry> entries = keys.journalHolder().journal().entries();
         assertThat(entries).extracting(entry -> entry.items().size()).containsExactly(1, 2, 2);
         for (JournalEntry entry : entries.reversed()) {
             assertThat(new UndoRun(keys, entry, Direction.UNDO).run(MONITOR).failures())
@@ -390,16 +390,16 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aRequestThatDeletesMoreThanTheJournalKeepsCannotBeUndone() throws Exception {
+    void cannotUndoRawDeleteBeyondJournalLimit() throws Exception {
         JournalLimits limits = new JournalLimits(10, 1000, new Subtree.Bounds(2, 1000));
         keys = new JournaledKeys(
-                session.keys(), new JournalKeeper(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
+                session.keys(), new JournalHolder(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
         putLeased("/d/1", "/d/2", "/d/3");
 
         send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
 
         assertThat(take(Direction.UNDO).failures())
-                .containsExactly(new TaskFailure.Impossible(Key.of("/d/"), UndoRefusal.TOO_LARGE));
+                .containsExactly(new TaskFailure.Impossible(Key.of("/d/"), UndoRejection.TOO_LARGE));
     }
 
     @Test
@@ -408,14 +408,14 @@ abstract class V3WritesScenarios {
         assertAllDone(run(plan(Kind.COPY, "/a", "/b")), 300);
         requestCount.set(0);
 
-        assertThat(plan(Kind.COPY, "/a", "/b").count(PlanItem.Place.SAME)).isEqualTo(300);
+        assertThat(plan(Kind.COPY, "/a", "/b").count(PlanItem.TargetState.SAME)).isEqualTo(300);
 
         assertThat(requestCount).hasValueLessThan(15);
     }
 
     @Test
     @Timeout(300)
-    void fiftyThousandKeysWhoseLeasesAreGoneAreRestoredAndUndoneInBatches() throws Exception {
+    void batchesRestoreAndUndoOfManyKeysWithMissingLeases() throws Exception {
         int transactions = Math.ceilDiv(50_000, 128);
         requestCount.set(0);
 
@@ -431,7 +431,7 @@ abstract class V3WritesScenarios {
     JournaledKeys journaled(Session of) {
         JournalLimits limits = JournalLimits.defaults();
         return new JournaledKeys(
-                of.keys(), new JournalKeeper(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
+                of.keys(), new JournalHolder(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
     }
 
     static void assertAllDone(TaskReport report, int count) {
@@ -493,7 +493,7 @@ abstract class V3WritesScenarios {
     }
 
     KeyAccess task(Activity activity) {
-        return keys.together(new TaskLabel(activity, "/")).persistent(() -> false);
+        return keys.asOneEntry(new TaskLabel(activity, "/")).withRetries(() -> false);
     }
 
     Plan plan(Kind kind, String source, String target) throws EtcdException, InterruptedException {
@@ -506,10 +506,10 @@ abstract class V3WritesScenarios {
     }
 
     TaskReport take(Direction direction) {
-        return new UndoRun(keys, keys.keeper().journal().entries().getLast(), direction).run(MONITOR);
+        return new UndoRun(keys, keys.journalHolder().journal().entries().getLast(), direction).run(MONITOR);
     }
 
-    Session session(ClusterAccess access) {
+    Session session(ConnectionSettings access) {
         return new Session(access.with(ApiVersion.V3), _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
     }
 
@@ -531,7 +531,7 @@ abstract class V3WritesScenarios {
 
     private <R extends Message> R call(V3Method<R> method, Message.Builder request) {
         try {
-            return other.calls().ask(method, request.build()).value();
+            return other.calls().call(method, request.build()).value();
         } catch (EtcdException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

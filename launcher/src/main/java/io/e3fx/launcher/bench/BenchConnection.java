@@ -35,7 +35,7 @@ abstract class BenchConnection implements AutoCloseable {
     }
 
     /** Sends one request, which a {@link MeasuredCluster} has encoded for this type of connection. */
-    abstract void ask(byte[] question) throws IOException;
+    abstract void sendRequest(byte[] request) throws IOException;
 
     /**
      * Consumes the complete frames or responses in the buffer.
@@ -43,24 +43,24 @@ abstract class BenchConnection implements AutoCloseable {
      * @return the number of responses completed
      * @throws IOException if a request was rejected
      */
-    abstract int take(ByteBuffer received) throws IOException;
+    abstract int consume(ByteBuffer received) throws IOException;
 
     /** Reads the available bytes and returns the number of responses that they completed. */
     final int receive() throws IOException {
-        int answers = 0;
+        int responses = 0;
         do {
             if (channel.read(in) < 0) {
                 throw new EOFException(member + " closed a connection");
             }
             in.flip();
-            answers += take(in);
+            responses += consume(in);
             boolean mayHaveMore = in.limit() == in.capacity();
             in.compact();
             if (!in.hasRemaining()) {
                 throw new IOException(member + " sent a longer response than expected");
             }
             if (!mayHaveMore) {
-                return answers;
+                return responses;
             }
         } while (true);
     }

@@ -19,52 +19,52 @@ import java.util.random.RandomGeneratorFactory;
  * entirely on the calling thread, and is not thread-safe.
  */
 public final class Generator implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Selector selector = Selector.open();
     private final List<BenchConnection> connections = new ArrayList<>();
-    private final List<Asker> askers = new ArrayList<>();
+    private final List<Sender> senders = new ArrayList<>();
     private final RandomGenerator random = RandomGeneratorFactory.getDefault().create(1);
     private int[] micros = new int[1024];
     private int count;
-    private List<byte[]> questions;
-    private int eventsOfOne = 1;
+    private List<byte[]> requests;
+    private int eventsPerRequest = 1;
 
     /** Sends one request at a time. A request completes after a fixed number of responses, on any connections. */
-    private static final class Asker {
+    private static final class Sender {
         private final BenchConnection connection;
-        private final int answersOfOne;
+        private final int responsesPerRequest;
         private int missing;
-        private long askedNanos;
+        private long sentNanos;
 
-        Asker(BenchConnection connection, int answersOfOne) {
+        Sender(BenchConnection connection, int responsesPerRequest) {
             this.connection = connection;
-            this.answersOfOne = answersOfOne;
+            this.responsesPerRequest = responsesPerRequest;
         }
 
-        void ask(byte[] question) throws IOException {
-            missing = answersOfOne;
-            askedNanos = System.nanoTime();
-            connection.ask(question);
+        void send(byte[] request) throws IOException {
+            missing = responsesPerRequest;
+            sentNanos = System.nanoTime();
+            connection.sendRequest(request);
         }
     }
 
     /** A connection, and the sender whose responses arrive on it. */
-    private record Line(BenchConnection connection, Asker asker) {}
+    private record Attachment(BenchConnection connection, Sender sender) {}
 
-    interface Opening {
+    interface ConnectionFactory {
         BenchConnection open() throws IOException;
     }
 
     /** Opens the connections. Each request must produce exactly one response. */
-    Generator(List<byte[]> questions, int connections, Opening opening) throws IOException {
-        this.questions = questions;
+    Generator(List<byte[]> requests, int connections, ConnectionFactory factory) throws IOException {
+        this.requests = requests;
         try {
             for (int i = 0; i < connections; i++) {
-                BenchConnection connection = opening.open();
-                Asker asker = new Asker(connection, 1);
-                askers.add(asker);
-                add(connection, asker);
+                BenchConnection connection = factory.open();
+                Sender sender = new Sender(connection, 1);
+                senders.add(sender);
+                add(connection, sender);
             }
         } catch (IOException e) {
             close();
@@ -76,23 +76,23 @@ public final class Generator implements AutoCloseable {
      * Switches to sending {@code writes} one at a time on the given connection, while the existing connections receive
      * watch events.
      *
-     * @param told the total number of events that each write produces on the existing connections
+     * @param eventsPerWrite the total number of events that each write produces on the existing connections
      */
-    void listen(BenchConnection asking, List<byte[]> writes, int told) throws IOException {
-        Asker asker = new Asker(asking, 1 + told);
-        askers.clear();
-        askers.add(asker);
+    void listen(BenchConnection writer, List<byte[]> writes, int eventsPerWrite) throws IOException {
+        Sender sender = new Sender(writer, 1 + eventsPerWrite);
+        senders.clear();
+        senders.add(sender);
         for (SelectionKey key : selector.keys()) {
-            key.attach(new Line(((Line) key.attachment()).connection, asker));
+            key.attach(new Attachment(((Attachment) key.attachment()).connection, sender));
         }
-        add(asking, asker);
-        questions = writes;
-        eventsOfOne = told;
+        add(writer, sender);
+        requests = writes;
+        eventsPerRequest = eventsPerWrite;
     }
 
-    private void add(BenchConnection connection, Asker asker) throws IOException {
+    private void add(BenchConnection connection, Sender sender) throws IOException {
         connections.add(connection);
-        connection.channel().register(selector, SelectionKey.OP_READ, new Line(connection, asker));
+        connection.channel().register(selector, SelectionKey.OP_READ, new Attachment(connection, sender));
     }
 
     /**
@@ -100,66 +100,66 @@ public final class Generator implements AutoCloseable {
      *
      * @throws IOException if a request is rejected or times out
      */
-    public BenchResult ask(Duration time) throws IOException, InterruptedException {
+    public BenchResult send(Duration time) throws IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
-        return ask(() -> System.nanoTime() < end
-                ? Optional.of(questions.get(random.nextInt(questions.size())))
+        return send(() -> System.nanoTime() < end
+                ? Optional.of(requests.get(random.nextInt(requests.size())))
                 : Optional.empty());
     }
 
     /** Sends each request once, in order. */
-    public BenchResult askAll() throws IOException, InterruptedException {
-        Iterator<byte[]> all = questions.iterator();
-        return ask(() -> all.hasNext() ? Optional.of(all.next()) : Optional.empty());
+    public BenchResult sendAll() throws IOException, InterruptedException {
+        Iterator<byte[]> all = requests.iterator();
+        return send(() -> all.hasNext() ? Optional.of(all.next()) : Optional.empty());
     }
 
-    private BenchResult ask(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
+    private BenchResult send(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
         count = 0;
         long start = System.nanoTime();
         int open = 0;
-        for (Asker asker : askers) {
-            open += askNext(asker, source);
+        for (Sender sender : senders) {
+            open += sendNext(sender, source);
         }
         while (open > 0) {
-            open -= answered(source);
+            open -= processResponses(source);
         }
         double seconds = (System.nanoTime() - start) / 1e9;
-        return BenchResult.of(count * eventsOfOne / seconds, Arrays.copyOf(micros, count));
+        return BenchResult.of(count * eventsPerRequest / seconds, Arrays.copyOf(micros, count));
     }
 
     /** Processes the available responses and returns the number of senders that ran out of requests. */
-    private int answered(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
-        if (selector.select(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NANOS)) == 0) {
+    private int processResponses(Supplier<Optional<byte[]>> source) throws IOException, InterruptedException {
+        if (selector.select(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NANOS)) == 0) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
             throw new IOException(connections.getFirst().member + " did not respond in time");
         }
-        int ended = 0;
+        int finished = 0;
         for (SelectionKey key : selector.selectedKeys()) {
-            Line line = (Line) key.attachment();
-            int answers = line.connection.receive();
-            line.asker.missing -= answers;
-            if (answers > 0 && line.asker.missing == 0) {
-                note(System.nanoTime() - line.asker.askedNanos);
-                ended += 1 - askNext(line.asker, source);
+            Attachment attached = (Attachment) key.attachment();
+            int responses = attached.connection.receive();
+            attached.sender.missing -= responses;
+            if (responses > 0 && attached.sender.missing == 0) {
+                recordLatency(System.nanoTime() - attached.sender.sentNanos);
+                finished += 1 - sendNext(attached.sender, source);
             }
         }
         selector.selectedKeys().clear();
-        return ended;
+        return finished;
     }
 
     /** Returns the number of requests sent: 0 or 1. */
-    private static int askNext(Asker asker, Supplier<Optional<byte[]>> source) throws IOException {
-        Optional<byte[]> question = source.get();
-        if (question.isEmpty()) {
+    private static int sendNext(Sender sender, Supplier<Optional<byte[]>> source) throws IOException {
+        Optional<byte[]> request = source.get();
+        if (request.isEmpty()) {
             return 0;
         }
-        asker.ask(question.get());
+        sender.send(request.get());
         return 1;
     }
 
-    private void note(long nanos) {
+    private void recordLatency(long nanos) {
         if (count == micros.length) {
             micros = Arrays.copyOf(micros, 2 * count);
         }

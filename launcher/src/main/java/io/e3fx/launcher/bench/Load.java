@@ -26,7 +26,7 @@ public enum Load {
     RANGE;
 
     /** Returns the default connection counts for this workload. */
-    public List<Integer> usualConnections() {
+    public List<Integer> defaultConnections() {
         return switch (this) {
             case PUT -> List.of(1, 64);
             case PUT_FOLLOWER, GET, QUORUM_GET, QUORUM_GET_FOLLOWER, TXN, LEASE -> List.of(64);
@@ -35,11 +35,11 @@ public enum Load {
         };
     }
 
-    public boolean isIn(ApiVersion api) {
+    public boolean isSupportedBy(ApiVersion api) {
         return api == ApiVersion.V3 || compareTo(TXN) < 0;
     }
 
-    boolean asksFollower() {
+    boolean targetsFollower() {
         return this == PUT_FOLLOWER || this == QUORUM_GET_FOLLOWER;
     }
 

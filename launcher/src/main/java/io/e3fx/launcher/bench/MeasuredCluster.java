@@ -66,11 +66,11 @@ public abstract sealed class MeasuredCluster permits MeasuredV2, MeasuredV3 {
 
     /** Returns false if the workload needs a follower and there is none. */
     public final boolean has(Load load) {
-        return !load.asksFollower() || follower.isPresent();
+        return !load.targetsFollower() || follower.isPresent();
     }
 
     final Endpoint memberFor(Load load) {
-        return load.asksFollower() ? follower.orElseThrow() : leader;
+        return load.targetsFollower() ? follower.orElseThrow() : leader;
     }
 
     /** Writes the data that the workload needs, and opens the connections. */

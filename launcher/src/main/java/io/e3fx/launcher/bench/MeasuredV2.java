@@ -26,24 +26,24 @@ final class MeasuredV2 extends MeasuredCluster {
     }
 
     private Generator reading(Endpoint member, int connections, String query) throws IOException, InterruptedException {
-        ask(puts(leader()).getFirst());
+        send(puts(leader()).getFirst());
         return generator(member, connections, List.of(request(member, "GET", "0" + query, "")));
     }
 
     @Override
     public void clean() throws IOException, InterruptedException {
-        ask(puts(leader()).getFirst());
-        ask(request(leader(), "DELETE", "?recursive=true", ""));
+        send(puts(leader()).getFirst());
+        send(request(leader(), "DELETE", "?recursive=true", ""));
     }
 
-    private void ask(byte[] question) throws IOException, InterruptedException {
-        try (Generator generator = generator(leader(), 1, List.of(question))) {
-            var _ = generator.askAll();
+    private void send(byte[] encodedRequest) throws IOException, InterruptedException {
+        try (Generator generator = generator(leader(), 1, List.of(encodedRequest))) {
+            var _ = generator.sendAll();
         }
     }
 
-    private static Generator generator(Endpoint member, int connections, List<byte[]> questions) throws IOException {
-        return new Generator(questions, connections, () -> new V2Connection(member));
+    private static Generator generator(Endpoint member, int connections, List<byte[]> requests) throws IOException {
+        return new Generator(requests, connections, () -> new V2Connection(member));
     }
 
     /** Returns one PUT request per key. */

@@ -29,9 +29,9 @@ final class MeasuredV3 extends MeasuredCluster {
     private static final int WATCHERS = 1000;
     private static final int LEASES = 10_000;
     private static final int LEASE_SECONDS = 300;
-    private static final int KEYS_OF_RANGE = 100_000;
-    private static final int PUTS_OF_TXN = 100;
-    private static final int KEYS_OF_DELETE = 1000;
+    private static final int KEYS_PER_RANGE = 100_000;
+    private static final int PUTS_PER_TXN = 100;
+    private static final int KEYS_PER_DELETE = 1000;
 
     /** Longer than the 100 ms after which etcd commits a backend batch. */
     private static final int BATCH_MILLIS = 150;
@@ -64,16 +64,16 @@ final class MeasuredV3 extends MeasuredCluster {
             case PUT, PUT_FOLLOWER -> calls(member, PUT, connections, puts(KEYS));
             case TXN -> calls(member, TXN, connections, messages(KEYS, MeasuredV3::transaction));
             case GET, QUORUM_GET, QUORUM_GET_FOLLOWER -> {
-                ask(PUT, puts(1));
+                send(PUT, puts(1));
                 yield reads(load, member, connections);
             }
             case WATCH -> watchers(member, connections);
             case LEASE -> renewals(member, connections, LEASES);
             case RANGE -> {
-                ask(TXN, messages(KEYS_OF_RANGE / PUTS_OF_TXN, MeasuredV3::manyPuts));
+                send(TXN, messages(KEYS_PER_RANGE / PUTS_PER_TXN, MeasuredV3::manyPuts));
                 RangeRequest read = RangeRequest.newBuilder()
-                        .setKey(manyKey(0))
-                        .setRangeEnd(manyKey(KEYS_OF_RANGE))
+                        .setKey(rangeKey(0))
+                        .setRangeEnd(rangeKey(KEYS_PER_RANGE))
                         .build();
                 yield calls(member, RANGE, connections, List.of(read.toByteArray()));
             }
@@ -82,7 +82,7 @@ final class MeasuredV3 extends MeasuredCluster {
 
     /** Grants leases, and prepares to keep them alive. */
     Generator renewals(Endpoint member, int connections, int count) throws IOException, InterruptedException {
-        ask(GRANT, messages(count, i -> grant(firstLease + i)));
+        send(GRANT, messages(count, i -> grant(firstLease + i)));
         leases = count;
         List<byte[]> renewals = messages(
                 count,
@@ -120,8 +120,8 @@ final class MeasuredV3 extends MeasuredCluster {
                 .build();
         Generator generator = new Generator(
                 messages(WATCHERS, _ -> watch), connections, () -> stream(member, "etcdserverpb.Watch/Watch"));
-        var _ = generator.askAll();
-        generator.listen(new V3Connection(member, PUT, Calls.ONE_EACH), messages(1, _ -> put(key)), WATCHERS);
+        var _ = generator.sendAll();
+        generator.listen(new V3Connection(member, PUT, Calls.UNARY), messages(1, _ -> put(key)), WATCHERS);
         return generator;
     }
 
@@ -131,43 +131,43 @@ final class MeasuredV3 extends MeasuredCluster {
         if (leases > 0) {
             List<byte[]> revocations = messages(leases, i -> revocation(firstLease + i));
             leases = 0;
-            ask(REVOKE, revocations);
+            send(REVOKE, revocations);
         }
-        ask(
+        send(
                 DELETE,
                 messages(
-                        KEYS_OF_RANGE / KEYS_OF_DELETE,
-                        i -> deletion(manyKey(i * KEYS_OF_DELETE), manyKey((i + 1) * KEYS_OF_DELETE))));
-        ask(DELETE, messages(1, _ -> deletion(text(PREFIX), END)));
-        forgetLargeWrites();
+                        KEYS_PER_RANGE / KEYS_PER_DELETE,
+                        i -> deletion(rangeKey(i * KEYS_PER_DELETE), rangeKey((i + 1) * KEYS_PER_DELETE))));
+        send(DELETE, messages(1, _ -> deletion(text(PREFIX), END)));
+        shrinkReadBuffer();
     }
 
     /**
      * Forces a few backend commits that contain no keys. Until then, etcd 3.4 copies a buffer as large as its largest
      * write batch on every read, which limits it to a few hundred reads per second.
      */
-    private void forgetLargeWrites() throws IOException, InterruptedException {
+    private void shrinkReadBuffer() throws IOException, InterruptedException {
         for (int i = 0; i < 3; i++) {
             Thread.sleep(BATCH_MILLIS);
-            ask(GRANT, messages(1, _ -> grant(firstLease)));
-            ask(REVOKE, messages(1, _ -> revocation(firstLease)));
+            send(GRANT, messages(1, _ -> grant(firstLease)));
+            send(REVOKE, messages(1, _ -> revocation(firstLease)));
         }
     }
 
-    private void ask(String method, List<byte[]> questions) throws IOException, InterruptedException {
-        int connections = Math.min(SETUP_CONNECTIONS, questions.size());
-        try (Generator generator = calls(leader(), method, connections, questions)) {
-            var _ = generator.askAll();
+    private void send(String method, List<byte[]> payloads) throws IOException, InterruptedException {
+        int connections = Math.min(SETUP_CONNECTIONS, payloads.size());
+        try (Generator generator = calls(leader(), method, connections, payloads)) {
+            var _ = generator.sendAll();
         }
     }
 
     /** Returns a generator that makes unary calls to one gRPC method. */
-    static Generator calls(Endpoint member, String method, int connections, List<byte[]> questions) throws IOException {
-        return new Generator(questions, connections, () -> new V3Connection(member, method, Calls.ONE_EACH));
+    static Generator calls(Endpoint member, String method, int connections, List<byte[]> payloads) throws IOException {
+        return new Generator(payloads, connections, () -> new V3Connection(member, method, Calls.UNARY));
     }
 
     private static BenchConnection stream(Endpoint member, String method) throws IOException {
-        return new V3Connection(member, method, Calls.ONE_FOR_ALL);
+        return new V3Connection(member, method, Calls.STREAMING);
     }
 
     private static List<byte[]> messages(int count, IntFunction<Message> message) {
@@ -211,16 +211,16 @@ final class MeasuredV3 extends MeasuredCluster {
 
     private static TxnRequest manyPuts(int number) {
         TxnRequest.Builder all = TxnRequest.newBuilder();
-        for (int i = 0; i < PUTS_OF_TXN; i++) {
-            ByteString key = manyKey(number * PUTS_OF_TXN + i);
+        for (int i = 0; i < PUTS_PER_TXN; i++) {
+            ByteString key = rangeKey(number * PUTS_PER_TXN + i);
             all.addSuccess(RequestOp.newBuilder().setRequestPut(put(key)));
         }
         return all.build();
     }
 
     /** Returns a key of the range workload. */
-    private static ByteString manyKey(int number) {
-        return text(PREFIX + "range/" + (KEYS_OF_RANGE + number));
+    private static ByteString rangeKey(int number) {
+        return text(PREFIX + "range/" + (KEYS_PER_RANGE + number));
     }
 
     private static DeleteRangeRequest deletion(ByteString first, ByteString end) {

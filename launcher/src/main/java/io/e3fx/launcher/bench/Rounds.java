@@ -23,17 +23,17 @@ public record Rounds(int count, Duration time) {
     public List<BenchResult> measure(List<MeasuredCluster> clusters, Load load, int connections)
             throws IOException, InterruptedException {
         List<Generator> generators = new ArrayList<>();
-        List<List<BenchResult>> figures = new ArrayList<>();
+        List<List<BenchResult>> results = new ArrayList<>();
         try {
             for (MeasuredCluster cluster : clusters) {
                 generators.add(cluster.prepare(load, connections));
-                figures.add(new ArrayList<>());
+                results.add(new ArrayList<>());
             }
             for (int round = 0; round <= count; round++) {
                 for (int i = 0; i < clusters.size(); i++) {
-                    BenchResult seen = generators.get(i).ask(time);
+                    BenchResult result = generators.get(i).send(time);
                     if (round > 0) {
-                        figures.get(i).add(seen);
+                        results.get(i).add(result);
                     }
                 }
             }
@@ -42,6 +42,6 @@ public record Rounds(int count, Duration time) {
                 generator.close();
             }
         }
-        return figures.stream().map(BenchResult::median).toList();
+        return results.stream().map(BenchResult::median).toList();
     }
 }

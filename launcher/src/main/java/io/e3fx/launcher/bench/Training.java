@@ -35,7 +35,7 @@ public record Training(Duration timePerLoad) {
 
     void send(Generator load) throws IOException, InterruptedException {
         try (load) {
-            var _ = load.ask(timePerLoad);
+            var _ = load.send(timePerLoad);
         }
     }
 }

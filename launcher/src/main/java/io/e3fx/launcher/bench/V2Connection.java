@@ -15,20 +15,20 @@ final class V2Connection extends BenchConnection {
     }
 
     @Override
-    void ask(byte[] question) throws IOException {
-        send(ByteBuffer.wrap(question));
+    void sendRequest(byte[] request) throws IOException {
+        send(ByteBuffer.wrap(request));
     }
 
     @Override
-    int take(ByteBuffer received) throws IOException {
-        int answers = 0;
-        while (takeOne(received)) {
-            answers++;
+    int consume(ByteBuffer received) throws IOException {
+        int responses = 0;
+        while (consumeResponse(received)) {
+            responses++;
         }
-        return answers;
+        return responses;
     }
 
-    private boolean takeOne(ByteBuffer received) throws IOException {
+    private boolean consumeResponse(ByteBuffer received) throws IOException {
         int start = received.position();
         int length = -1;
         int line = start;
@@ -37,7 +37,7 @@ final class V2Connection extends BenchConnection {
                 continue;
             }
             if (i - line <= 1) {
-                return takeBody(received, start, i + 1, length);
+                return consumeBody(received, start, i + 1, length);
             }
             if (isLength(received, line)) {
                 length = number(received, line + LENGTH.length);
@@ -47,7 +47,7 @@ final class V2Connection extends BenchConnection {
         return false;
     }
 
-    private boolean takeBody(ByteBuffer received, int start, int body, int length) throws IOException {
+    private boolean consumeBody(ByteBuffer received, int start, int body, int length) throws IOException {
         if (length < 0) {
             throw new IOException(member + " sent a response without Content-Length");
         }

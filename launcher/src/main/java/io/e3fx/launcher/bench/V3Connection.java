@@ -19,8 +19,8 @@ final class V3Connection extends BenchConnection {
 
     /** Whether each request is a separate call, or all requests share one stream. */
     enum Calls {
-        ONE_EACH,
-        ONE_FOR_ALL
+        UNARY,
+        STREAMING
     }
 
     private static final int DATA = 0;
@@ -41,22 +41,22 @@ final class V3Connection extends BenchConnection {
 
     private static final int FRAME_BYTES = 9;
     private static final int PREFIX_BYTES = 5;
-    private static final int MOST_QUESTION_BYTES = 32 << 10;
-    private static final int MOST_HEADER_BYTES = 8 << 10;
+    private static final int MAX_REQUEST_BYTES = 32 << 10;
+    private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /** The maximum flow-control window, replenished when half is used, so that the member never has to wait. */
     private static final int WINDOW = Integer.MAX_VALUE;
 
-    private static final int FIRST_WINDOW = 65_535;
+    private static final int INITIAL_WINDOW = 65_535;
 
     private final Calls calls;
     private final byte[] headers;
-    private final ByteBuffer out = ByteBuffer.allocate(MOST_QUESTION_BYTES);
+    private final ByteBuffer out = ByteBuffer.allocate(MAX_REQUEST_BYTES);
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
-    private final HpackDecoder decoder = new HpackDecoder(MOST_HEADER_BYTES, System::nanoTime);
+    private final HpackDecoder decoder = new HpackDecoder(MAX_HEADER_BYTES, System::nanoTime);
     private int stream = -1;
     private int used;
-    private int missingOfMessage;
+    private int remainingMessageBytes;
     private byte[] goodTrailers = {};
 
     /** Opens a connection for calls to one method, such as {@code etcdserverpb.KV/Put}. */
@@ -69,26 +69,26 @@ final class V3Connection extends BenchConnection {
         out.putShort((short) 1).putInt(0); // SETTINGS_HEADER_TABLE_SIZE
         out.putShort((short) 2).putInt(0); // SETTINGS_ENABLE_PUSH
         out.putShort((short) 4).putInt(WINDOW);
-        widen(0, WINDOW - FIRST_WINDOW);
+        windowUpdate(0, WINDOW - INITIAL_WINDOW);
         flush();
     }
 
     @Override
-    void ask(byte[] question) throws IOException {
-        boolean isNew = calls == Calls.ONE_EACH || stream < 0;
+    void sendRequest(byte[] request) throws IOException {
+        boolean isNew = calls == Calls.UNARY || stream < 0;
         if (isNew) {
             stream += 2;
             frame(headers.length, HEADERS, END_HEADERS, stream);
             out.put(headers);
         }
-        frame(PREFIX_BYTES + question.length, DATA, calls == Calls.ONE_EACH ? END_STREAM : 0, stream);
-        out.put((byte) 0).putInt(question.length).put(question);
+        frame(PREFIX_BYTES + request.length, DATA, calls == Calls.UNARY ? END_STREAM : 0, stream);
+        out.put((byte) 0).putInt(request.length).put(request);
         flush();
     }
 
     @Override
-    int take(ByteBuffer received) throws IOException {
-        int answers = 0;
+    int consume(ByteBuffer received) throws IOException {
+        int responses = 0;
         while (received.remaining() >= FRAME_BYTES) {
             int start = received.position();
             int length = received.getInt(start) >>> 8;
@@ -99,44 +99,44 @@ final class V3Connection extends BenchConnection {
             int flags = received.get(start + 4);
             received.position(start + FRAME_BYTES);
             switch (received.get(start + 3)) {
-                case DATA -> answers += takeData(received, end);
-                case HEADERS -> answers += (flags & END_STREAM) == 0 ? 0 : endCall(received, end);
+                case DATA -> responses += consumeData(received, end);
+                case HEADERS -> responses += (flags & END_STREAM) == 0 ? 0 : endCall(received, end);
                 case SETTINGS, PING -> acknowledge(received, start, end, flags);
                 case RST_STREAM, GOAWAY -> throw new IOException(member + " aborted a call");
                 default -> {}
             }
             received.position(end);
         }
-        return answers;
+        return responses;
     }
 
     /**
      * Skips a DATA frame. Returns the number of messages that it completes on a streaming call, or 0 on a unary call.
      */
-    private int takeData(ByteBuffer received, int end) throws IOException {
+    private int consumeData(ByteBuffer received, int end) throws IOException {
         used += end - received.position();
         if (used > WINDOW / 2) {
-            widen(0, used);
-            if (calls == Calls.ONE_FOR_ALL) {
-                widen(stream, used);
+            windowUpdate(0, used);
+            if (calls == Calls.STREAMING) {
+                windowUpdate(stream, used);
             }
             flush();
             used = 0;
         }
-        if (calls == Calls.ONE_EACH) {
+        if (calls == Calls.UNARY) {
             return 0;
         }
         int messages = 0;
         while (received.position() < end) {
             if (prefix.hasRemaining()) {
                 prefix.put(received.get());
-                missingOfMessage = prefix.hasRemaining() ? 0 : prefix.getInt(1);
+                remainingMessageBytes = prefix.hasRemaining() ? 0 : prefix.getInt(1);
             } else {
-                int part = Math.min(missingOfMessage, end - received.position());
+                int part = Math.min(remainingMessageBytes, end - received.position());
                 received.position(received.position() + part);
-                missingOfMessage -= part;
+                remainingMessageBytes -= part;
             }
-            if (!prefix.hasRemaining() && missingOfMessage == 0) {
+            if (!prefix.hasRemaining() && remainingMessageBytes == 0) {
                 messages++;
                 prefix.clear();
             }
@@ -156,7 +156,7 @@ final class V3Connection extends BenchConnection {
             }
             goodTrailers = trailers;
         }
-        if (calls == Calls.ONE_FOR_ALL) {
+        if (calls == Calls.STREAMING) {
             throw new IOException(member + " aborted a call");
         }
         return 1;
@@ -182,13 +182,13 @@ final class V3Connection extends BenchConnection {
         flush();
     }
 
-    private void widen(int ofStream, int bytes) {
-        frame(4, WINDOW_UPDATE, 0, ofStream);
+    private void windowUpdate(int streamId, int bytes) {
+        frame(4, WINDOW_UPDATE, 0, streamId);
         out.putInt(bytes);
     }
 
-    private void frame(int length, int type, int flags, int ofStream) {
-        out.putInt(length << 8 | type).put((byte) flags).putInt(ofStream);
+    private void frame(int length, int type, int flags, int streamId) {
+        out.putInt(length << 8 | type).put((byte) flags).putInt(streamId);
     }
 
     private void flush() throws IOException {

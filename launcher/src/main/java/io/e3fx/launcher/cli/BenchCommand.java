@@ -55,9 +55,9 @@ import picocli.CommandLine.Spec;
         })
 final class BenchCommand implements Callable<Integer> {
     private static final String FIGURES = " %12s %8s %8s";
-    private static final int MOST_CONNECTIONS = 10_000;
+    private static final int MAX_CONNECTIONS = 10_000;
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -117,8 +117,8 @@ final class BenchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    BenchCommand(CommandContext place) {
-        this.place = place;
+    BenchCommand(CommandContext context) {
+        this.context = context;
     }
 
     /** One row of the report, with a result for each cluster. */
@@ -135,13 +135,13 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         Rounds wanted = wanted();
-        List<List<Endpoint>> asked = new ArrayList<>(List.of(first()));
-        compared.ifPresent(urls -> asked.add(parsed("--compare", urls)));
-        for (List<Endpoint> each : asked) {
+        List<List<Endpoint>> targets = new ArrayList<>(List.of(first()));
+        compared.ifPresent(urls -> targets.add(parsed("--compare", urls)));
+        for (List<Endpoint> each : targets) {
             confirm(each);
         }
         List<MeasuredCluster> clusters = new ArrayList<>();
-        for (List<Endpoint> each : asked) {
+        for (List<Endpoint> each : targets) {
             clusters.add(find(each));
         }
         List<Measured> plan = plan(clusters);
@@ -162,15 +162,15 @@ final class BenchCommand implements Callable<Integer> {
 
     private Rounds wanted() {
         if (api != 2 && api != 3) {
-            throw wrong("--api must be 2 or 3");
+            throw usageError("--api must be 2 or 3");
         }
         for (Load load : loads) {
-            if (!load.isIn(api())) {
-                throw wrong("workload '" + load + "' is not available for the " + api() + " API");
+            if (!load.isSupportedBy(api())) {
+                throw usageError("workload '" + load + "' is not available for the " + api() + " API");
             }
         }
-        if (Arrays.stream(connections).anyMatch(n -> n < 1 || n > MOST_CONNECTIONS)) {
-            throw wrong("--connections must be between 1 and " + MOST_CONNECTIONS);
+        if (Arrays.stream(connections).anyMatch(n -> n < 1 || n > MAX_CONNECTIONS)) {
+            throw usageError("--connections must be between 1 and " + MAX_CONNECTIONS);
         }
         try {
             return new Rounds(rounds, time);
@@ -179,7 +179,7 @@ final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private ParameterException wrong(String message) {
+    private ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
@@ -187,42 +187,42 @@ final class BenchCommand implements Callable<Integer> {
         try {
             return Endpoint.parseList(urls);
         } catch (IllegalArgumentException e) {
-            throw wrong(option + ": " + e.getMessage());
+            throw usageError(option + ": " + e.getMessage());
         }
     }
 
     private List<Endpoint> first() throws CommandFailure, ClusterException {
         if (endpoints.isPresent()) {
             if (cluster.name().isPresent()) {
-                throw wrong("specify either a local cluster or --endpoints, not both");
+                throw usageError("specify either a local cluster or --endpoints, not both");
             }
             return parsed("--endpoints", endpoints.get());
         }
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
-        if (!seen.isRunning()) {
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
+        if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
-        return seen.layout().endpoints();
+        return status.layout().endpoints();
     }
 
     /** Prompts before putting load on a remote cluster, which may be in production use. */
     private void confirm(List<Endpoint> members) throws CommandFailure, IOException {
-        if (yes || members.stream().allMatch(BenchCommand::isHere)) {
+        if (yes || members.stream().allMatch(BenchCommand::isLoopback)) {
             return;
         }
         String what = "maximum load on " + members;
-        if (!place.console().isTerminal()) {
+        if (!context.console().isTerminal()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "this puts " + what + ": pass --yes to confirm, because there is no terminal for a prompt");
         }
-        if (!place.console().confirm("This puts " + what + ". Continue?")) {
+        if (!context.console().confirm("This puts " + what + ". Continue?")) {
             throw new CommandFailure(ExitCode.FAILED, "cancelled, nothing was measured");
         }
     }
 
-    private static boolean isHere(Endpoint member) {
+    private static boolean isLoopback(Endpoint member) {
         try {
             return InetAddress.getByName(member.host()).isLoopbackAddress();
         } catch (UnknownHostException _) {
@@ -244,22 +244,22 @@ final class BenchCommand implements Callable<Integer> {
 
     /** Returns the rows to measure, with empty results. */
     private List<Measured> plan(List<MeasuredCluster> clusters) {
-        List<Load> chosen = List.of(loads);
-        for (Load load : chosen) {
+        List<Load> selected = List.of(loads);
+        for (Load load : selected) {
             if (!clusters.stream().allMatch(cluster -> cluster.has(load))) {
-                throw wrong("the endpoints include no follower, which is required for " + load);
+                throw usageError("the endpoints include no follower, which is required for " + load);
             }
         }
-        if (chosen.isEmpty()) {
-            chosen = Arrays.stream(Load.values())
-                    .filter(load -> load.isIn(api()))
+        if (selected.isEmpty()) {
+            selected = Arrays.stream(Load.values())
+                    .filter(load -> load.isSupportedBy(api()))
                     .filter(load -> clusters.stream().allMatch(each -> each.has(load)))
                     .toList();
         }
         List<Measured> plan = new ArrayList<>();
-        for (Load load : chosen) {
+        for (Load load : selected) {
             List<Integer> counts = connections.length == 0
-                    ? load.usualConnections()
+                    ? load.defaultConnections()
                     : Arrays.stream(connections).boxed().toList();
             counts.forEach(count -> plan.add(new Measured(load, count, List.of())));
         }
@@ -268,7 +268,7 @@ final class BenchCommand implements Callable<Integer> {
 
     private void measure(List<MeasuredCluster> clusters, List<Measured> plan, Rounds wanted)
             throws IOException, InterruptedException {
-        PrintStream out = place.console().out();
+        PrintStream out = context.console().out();
         if (!json.isWanted()) {
             for (MeasuredCluster cluster : clusters) {
                 out.println("Writing keys under " + MeasuredCluster.PREFIX + " through the leader, " + cluster.leader()

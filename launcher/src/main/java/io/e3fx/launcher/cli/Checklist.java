@@ -14,7 +14,7 @@ final class Checklist {
 
     private enum Step {
         WAITING("·", AnsiColours.Tone.FAINT),
-        UNDER_WAY("…", AnsiColours.Tone.WARNING),
+        IN_PROGRESS("…", AnsiColours.Tone.WARNING),
         DONE("✔", AnsiColours.Tone.GOOD),
         FAILED("✘", AnsiColours.Tone.BAD);
 
@@ -40,22 +40,22 @@ final class Checklist {
         }
     }
 
-    void note(ClusterEvent event) {
+    void onEvent(ClusterEvent event) {
         switch (event) {
-            case ClusterEvent.PortShifted _, ClusterEvent.PortsOfOther _ -> notes.add(EventWords.of(event));
-            case ClusterEvent.PortsChosen(var member, var ports) -> put(member, Step.WAITING, EventWords.ports(ports));
+            case ClusterEvent.PortShifted _, ClusterEvent.PortsOwnedByOtherCluster _ -> notes.add(EventText.of(event));
+            case ClusterEvent.PortsAssigned(var member, var ports) -> put(member, Step.WAITING, EventText.ports(ports));
             case ClusterEvent.ProcessStarted(var member, var pid) ->
-                put(member, Step.UNDER_WAY, "starting, PID " + pid);
+                put(member, Step.IN_PROGRESS, "starting, PID " + pid);
             case ClusterEvent.ProcessFound(var member, var pid) ->
-                put(member, Step.UNDER_WAY, "already running, PID " + pid);
+                put(member, Step.IN_PROGRESS, "already running, PID " + pid);
             case ClusterEvent.Listening(var member, var endpoint) ->
-                put(member, Step.UNDER_WAY, "listening at " + endpoint);
+                put(member, Step.IN_PROGRESS, "listening at " + endpoint);
             case ClusterEvent.Ready(var member, var endpoint) -> put(member, Step.DONE, "ready at " + endpoint);
             case ClusterEvent.LeaderKnown(var member) -> leader = new Item(Step.DONE, member + " is the leader");
-            case ClusterEvent.Paused(var member) -> put(member, Step.UNDER_WAY, "paused");
-            case ClusterEvent.Resumed(var member) -> put(member, Step.UNDER_WAY, "resumed");
+            case ClusterEvent.Paused(var member) -> put(member, Step.IN_PROGRESS, "paused");
+            case ClusterEvent.Resumed(var member) -> put(member, Step.IN_PROGRESS, "resumed");
             case ClusterEvent.Stopped(var member) -> put(member, Step.FAILED, "stopped");
-            case ClusterEvent.StillStarting(var member) -> put(member, Step.UNDER_WAY, "not ready yet, still waiting");
+            case ClusterEvent.StillStarting(var member) -> put(member, Step.IN_PROGRESS, "not ready yet, still waiting");
             case ClusterEvent.Died(var member, var _, var _) -> put(member, Step.FAILED, "exited");
             case ClusterEvent.Added(var member, var _) -> put(member, Step.WAITING, "added");
             case ClusterEvent.Wiped(var member) -> put(member, Step.WAITING, "wiped");
@@ -63,14 +63,14 @@ final class Checklist {
             case ClusterEvent.Isolated _,
                     ClusterEvent.Slowed _,
                     ClusterEvent.Healed _,
-                    ClusterEvent.ChangeUnfinished _ -> notes.add(EventWords.of(event));
+                    ClusterEvent.ChangeUnfinished _ -> notes.add(EventText.of(event));
             case ClusterEvent.WaitingForSpace(var member, var _) -> put(member, Step.FAILED, "waiting for disk space");
         }
     }
 
     List<String> lines(AnsiColours colours) {
         List<String> lines = new ArrayList<>();
-        notes.forEach(note -> lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + note));
+        notes.forEach(onEvent -> lines.add("  " + colours.paint(AnsiColours.Tone.WARNING, "!") + " " + onEvent));
         items.values().forEach(item -> lines.add(line(item, colours)));
         lines.add(line(leader, colours));
         return lines;

@@ -31,7 +31,7 @@ final class CompletionCommand implements Callable<Integer> {
             "app", "Open the desktop app",
             "node", "Run one member in the foreground, with etcd's flags");
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     private Completion.Shell shell = Completion.Shell.BASH;
@@ -39,19 +39,19 @@ final class CompletionCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    CompletionCommand(CommandContext place) {
-        this.place = place;
+    CompletionCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() {
         Path userHome = Path.of(System.getProperty("user.home"));
         // The script reads E3FX_HOME each time it runs.
-        Map<String, String> others = new HashMap<>(place.environment());
+        Map<String, String> others = new HashMap<>(context.environment());
         others.remove("E3FX_HOME");
         Path home =
                 ClusterHome.of(others, System.getProperty("os.name"), userHome).root();
-        place.console().out().print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
+        context.console().out().print(new Completion(spec.parent().commandLine(), PROGRAMS, home).text(shell));
         return ExitCode.OK;
     }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  e3fx doctor", "  e3fx doctor demo --json"})
 final class DoctorCommand implements Callable<Integer> {
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -31,21 +31,21 @@ final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private final JsonOption json = new JsonOption();
 
-    DoctorCommand(CommandContext place) {
-        this.place = place;
+    DoctorCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, InterruptedException {
-        List<MachineFinding> findings = new MachineCheck(place.cluster(cluster.name())).findings();
+        List<MachineFinding> findings = new MachineCheck(context.cluster(cluster.name())).findings();
         if (json.isWanted()) {
-            place.print(List.of(
+            context.print(List.of(
                     JsonOption.text(findings.stream().map(DoctorCommand::json).toList())));
         } else {
-            place.print(lines(findings, place.colours()));
+            context.print(lines(findings, context.colours()));
         }
-        boolean isWell = findings.stream().noneMatch(found -> found.verdict() == MachineFinding.Verdict.FAIL);
-        return isWell ? ExitCode.OK : ExitCode.FAILED;
+        boolean canRun = findings.stream().noneMatch(found -> found.verdict() == MachineFinding.Verdict.FAIL);
+        return canRun ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private static List<String> lines(List<MachineFinding> findings, AnsiColours colours) {

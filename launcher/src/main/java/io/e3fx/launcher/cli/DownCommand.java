@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,20 +25,20 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  e3fx down", "  e3fx down demo"})
 final class DownCommand implements Callable<Integer> {
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
 
-    DownCommand(CommandContext place) {
-        this.place = place;
+    DownCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = place.existing(cluster.name());
-        String done = known.give(new Order.Down(), NodeRuntime.find());
-        place.console().out().println(known.name() + ": " + done);
+        KnownCluster known = context.existing(cluster.name());
+        String done = known.execute(new ClusterCommand.Down(), NodeRuntime.find());
+        context.console().out().println(known.name() + ": " + done);
         return ExitCode.OK;
     }
 }

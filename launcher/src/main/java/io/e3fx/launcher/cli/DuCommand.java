@@ -64,7 +64,7 @@ import picocli.CommandLine.Spec;
             "  e3fx du --endpoints https://10.0.0.1:2379 --cacert ca.pem --user root --json"
         })
 final class DuCommand implements Callable<Integer> {
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -134,8 +134,8 @@ final class DuCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    DuCommand(CommandContext place) {
-        this.place = place;
+    DuCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -143,7 +143,7 @@ final class DuCommand implements Callable<Integer> {
         validate();
         Optional<Path> snapshot = file.isPresent() ? file : fileInPlaceOfName();
         DuReport report = new DuReport(snapshot.isPresent() ? read(snapshot.get()) : scan(members()), depth, top);
-        place.print(json.isWanted() ? List.of(JsonOption.text(report.json())) : report.lines(place.colours()));
+        context.print(json.isWanted() ? List.of(JsonOption.text(report.json())) : report.lines(context.colours()));
         return ExitCode.OK;
     }
 
@@ -176,7 +176,7 @@ final class DuCommand implements Callable<Integer> {
     private Optional<Path> fileInPlaceOfName() {
         return cluster.name()
                 .filter(name -> !ClusterName.isValid(name)
-                        || (!place.home().cluster(name).exists() && (name.contains(".") || new File(name).exists())))
+                        || (!context.home().cluster(name).exists() && (name.contains(".") || new File(name).exists())))
                 .map(Path::of);
     }
 
@@ -187,7 +187,7 @@ final class DuCommand implements Callable<Integer> {
         try {
             SnapshotIndex index = SnapshotIndex.open(path, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
             try (SnapshotFile opened = index.file()) {
-                place.warnOfLaterWrites(path, opened.laterWrites());
+                context.warnOfLaterWrites(path, opened.laterWrites());
                 return SnapshotUsage.of(index, Bytes.of(prefix), separator);
             }
         } catch (SnapshotException e) {
@@ -203,8 +203,8 @@ final class DuCommand implements Callable<Integer> {
                 throw invalid("--endpoints: " + e.getMessage());
             }
         }
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus status = known.look();
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
         if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
@@ -237,8 +237,8 @@ final class DuCommand implements Callable<Integer> {
 
     /** Replaces the progress line of a terminal. */
     private void status(String text) {
-        if (place.console().isTerminal()) {
-            place.console().err().printf("\r%-50s\r", text).flush();
+        if (context.console().isTerminal()) {
+            context.console().err().printf("\r%-50s\r", text).flush();
         }
     }
 
@@ -265,12 +265,12 @@ final class DuCommand implements Callable<Integer> {
             return new Credentials(login.substring(0, colon), login.substring(colon + 1));
         }
         // The prompt must not end up in the JSON.
-        place.console().err().print("Password: ");
-        return new Credentials(login, place.console().readPassword(""));
+        context.console().err().print("Password: ");
+        return new Credentials(login, context.console().readPassword(""));
     }
 
     private Optional<String> orVariable(Optional<String> option, String variable) {
-        return option.or(() -> Optional.ofNullable(place.environment().get(variable)))
+        return option.or(() -> Optional.ofNullable(context.environment().get(variable)))
                 .filter(text -> !text.isBlank());
     }
 

@@ -42,12 +42,12 @@ final class EjectCommand implements Callable<Integer> {
     /** The marker file that prevents the start script from deleting a build directory. */
     private static final String EJECTED = "ejected";
 
-    private static final String WHY_IT_STAYS = """
+    private static final String MARKER_TEXT = """
             The output of 'e3fx eject' runs from this folder, so later builds leave it here.
             Delete it when nothing uses it any more.
             """;
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
@@ -62,21 +62,21 @@ final class EjectCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Include only these members.")
     private List<String> members = new ArrayList<>();
 
-    EjectCommand(CommandContext place) {
-        this.place = place;
+    EjectCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException {
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
         NodeRuntime runtime = NodeRuntime.find();
-        List<MemberLayout> wanted = MemberNames.allOr(seen, members).stream()
-                .map(ClusterStatus.Sighted::member)
+        List<MemberLayout> wanted = MemberNames.allOr(status, members).stream()
+                .map(ClusterStatus.ObservedMember::member)
                 .toList();
         Ejection ejection =
-                new Ejection(seen.layout(), wanted, runtime, owner(seen.layout().folder()));
-        place.console().out().print(ejection.text(format));
+                new Ejection(status.layout(), wanted, runtime, owner(status.layout().folder()));
+        context.console().out().print(ejection.text(format));
         keepBuild();
         return ExitCode.OK;
     }
@@ -98,9 +98,9 @@ final class EjectCommand implements Callable<Integer> {
             return;
         }
         try {
-            Files.writeString(Path.of(build, EJECTED), WHY_IT_STAYS);
+            Files.writeString(Path.of(build, EJECTED), MARKER_TEXT);
         } catch (IOException e) {
-            place.console()
+            context.console()
                     .err()
                     .println("e3fx: the output refers to the jars in " + build
                             + ". The next build will delete them, because that directory cannot be marked as in use: "

@@ -46,7 +46,7 @@ final class EnvCommand implements Callable<Integer> {
         POWERSHELL
     }
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -65,8 +65,8 @@ final class EnvCommand implements Callable<Integer> {
     @Option(names = "--api", paramLabel = "VERSION", description = "The value of ETCDCTL_API: 2 or 3 (default: 2).")
     private int api = 2;
 
-    EnvCommand(CommandContext place) {
-        this.place = place;
+    EnvCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -74,18 +74,18 @@ final class EnvCommand implements Callable<Integer> {
         if (api != 2 && api != 3) {
             throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api);
         }
-        Shell language = shell.orElseGet(this::ofUser);
+        Shell language = shell.orElseGet(this::detectShell);
         if (unset) {
-            VARIABLES.forEach(name -> place.console().out().println(unset(language, name)));
+            VARIABLES.forEach(name -> context.console().out().println(unset(language, name)));
             return ExitCode.OK;
         }
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
-        if (!seen.isRunning()) {
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
+        if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
-        variables(known.name(), api, seen.layout())
-                .forEach((name, value) -> place.console().out().println(set(language, name, value)));
+        variables(known.name(), api, status.layout())
+                .forEach((name, value) -> context.console().out().println(set(language, name, value)));
         return ExitCode.OK;
     }
 
@@ -100,13 +100,13 @@ final class EnvCommand implements Callable<Integer> {
         return values;
     }
 
-    private Shell ofUser() {
-        String program = place.environment().getOrDefault("SHELL", "").toLowerCase(Locale.ROOT);
+    private Shell detectShell() {
+        String program = context.environment().getOrDefault("SHELL", "").toLowerCase(Locale.ROOT);
         if (program.endsWith("fish")) {
             return Shell.FISH;
         }
         boolean isPowershell = program.endsWith("pwsh")
-                || (program.isEmpty() && place.environment().containsKey("PSModulePath"));
+                || (program.isEmpty() && context.environment().containsKey("PSModulePath"));
         return isPowershell ? Shell.POWERSHELL : Shell.SH;
     }
 

@@ -85,7 +85,7 @@ final class ExperimentCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         KnownCluster known = context.existing(cluster.name());
-        if (!known.look().isRunning()) {
+        if (!known.readStatus().isRunning()) {
             throw CommandFailure.notRunning(known);
         }
         if (name.get() == Experiment.WIPE_AND_REJOIN) {
@@ -100,7 +100,7 @@ final class ExperimentCommand implements Callable<Integer> {
         Table table = new Table("Name", "What to expect");
         for (Experiment experiment : Experiment.values()) {
             table.row(List.of(
-                    Table.Cell.of(experiment.toString()), Table.Cell.of(ExperimentWords.expectation(experiment))));
+                    Table.Cell.of(experiment.toString()), Table.Cell.of(ExperimentText.expectation(experiment))));
         }
         return table.lines(context.colours());
     }
@@ -108,7 +108,7 @@ final class ExperimentCommand implements Callable<Integer> {
     private int run(KnownCluster known, Experiment experiment) {
         List<ExperimentEvent> events = new ArrayList<>();
         if (!json.isWanted()) {
-            context.print(List.of("Expected: " + ExperimentWords.expectation(experiment)));
+            context.print(List.of("Expected: " + ExperimentText.expectation(experiment)));
         }
         Outcome outcome = new ExperimentRun(known, experiment, hold, json.isWanted() ? events::add : this::print).run();
         int status = switch (outcome) {
@@ -120,9 +120,9 @@ final class ExperimentCommand implements Callable<Integer> {
         if (json.isWanted()) {
             context.print(List.of(ExperimentJson.report(experiment, events, outcome)));
         } else if (outcome instanceof Outcome.Completed || outcome instanceof Outcome.Cancelled) {
-            context.print(List.of(ExperimentWords.outcome(outcome)));
+            context.print(List.of(ExperimentText.outcome(outcome)));
         } else {
-            context.console().err().println("e3fx: " + ExperimentWords.outcome(outcome));
+            context.console().err().println("e3fx: " + ExperimentText.outcome(outcome));
         }
         return status;
     }
@@ -131,8 +131,8 @@ final class ExperimentCommand implements Callable<Integer> {
         boolean isUnexpected = event instanceof ExperimentEvent.Observed observed && !observed.isExpected();
         context.print(List.of("%8s  %s%s"
                 .formatted(
-                        ExperimentWords.seconds(event.at()),
+                        ExperimentText.seconds(event.at()),
                         isUnexpected ? "UNEXPECTED: " : "",
-                        ExperimentWords.event(event))));
+                        ExperimentText.event(event))));
     }
 }

@@ -25,14 +25,14 @@ final class ExperimentJson {
         return JsonOption.text(json(experiment)
                 .with("outcome", name(outcome))
                 .with("reason", outcome instanceof Outcome.Rejected rejected ? rejected.reason() : JsonObject.NULL)
-                .with("message", ExperimentWords.outcome(outcome))
+                .with("message", ExperimentText.outcome(outcome))
                 .with("events", events.stream().map(ExperimentJson::json).toList()));
     }
 
     private static JsonObject json(Experiment experiment) {
         return JsonObject.EMPTY
                 .with("name", experiment.toString())
-                .with("expectation", ExperimentWords.expectation(experiment));
+                .with("expectation", ExperimentText.expectation(experiment));
     }
 
     private static String name(Outcome outcome) {
@@ -50,7 +50,7 @@ final class ExperimentJson {
         JsonObject json = JsonObject.EMPTY
                 .with("atMillis", event.at().toMillis())
                 .with("type", "")
-                .with("text", ExperimentWords.event(event));
+                .with("text", ExperimentText.event(event));
         for (String field : EVENT_FIELDS) {
             json = json.with(field, JsonObject.NULL);
         }

@@ -19,16 +19,16 @@ final class FailedMember {
     /**
      * Returns the failure, the path of the log and, if other members are running, the recovery commands.
      *
-     * @param sentence the description of the failure
+     * @param message the description of the failure
      */
-    static List<String> lines(ClusterLayout cluster, MemberLayout member, String sentence, Quorum quorum) {
+    static List<String> lines(ClusterLayout cluster, MemberLayout member, String message, Quorum quorum) {
         List<String> lines = new ArrayList<>();
-        lines.add(sentence);
+        lines.add(message);
         lines.add("  log: " + member.logFile());
         if (quorum.running() > 0) {
             String again = "  '" + command("start", cluster, member) + "' retries";
             lines.add(
-                    quorum.isThere()
+                    quorum.hasMajority()
                             ? again
                                     + "; '"
                                     + command("wipe", cluster, member)
@@ -41,27 +41,27 @@ final class FailedMember {
     /** Describes all failed members of a cluster. */
     static List<String> lines(ClusterStatus cluster) {
         List<String> lines = new ArrayList<>();
-        for (ClusterStatus.Sighted seen : cluster.members()) {
-            sentence(seen)
-                    .ifPresent(line -> lines.addAll(lines(cluster.layout(), seen.member(), line, cluster.quorum())));
+        for (ClusterStatus.ObservedMember status : cluster.members()) {
+            message(status)
+                    .ifPresent(line -> lines.addAll(lines(cluster.layout(), status.member(), line, cluster.quorum())));
         }
         return lines;
     }
 
     /** Returns one line per failed member, or an empty list if the cluster is not running. */
-    static List<String> sentences(ClusterStatus cluster) {
+    static List<String> failureLines(ClusterStatus cluster) {
         return cluster.isRunning()
                 ? cluster.members().stream()
-                        .flatMap(seen -> sentence(seen).stream())
+                        .flatMap(status -> message(status).stream())
                         .toList()
                 : List.of();
     }
 
     /** Describes the member's failure, if any. Empty for a killed member, whose state needs no explanation. */
-    private static Optional<String> sentence(ClusterStatus.Sighted seen) {
-        return seen.state() instanceof ProcessState.Failed died
-                        && died.lastWords().isPresent()
-                ? Optional.of(died.sentence(seen.member().name()))
+    private static Optional<String> message(ClusterStatus.ObservedMember status) {
+        return status.state() instanceof ProcessState.Failed died
+                        && died.failureMessage().isPresent()
+                ? Optional.of(died.message(status.member().name()))
                 : Optional.empty();
     }
 

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.TimeSpan;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,8 +17,8 @@ import picocli.CommandLine.Spec;
 /** {@code e3fx isolate|slow|heal}: fault injection between members. */
 final class FaultCommands {
 
-    private static final Duration LONGEST = Duration.ofHours(1);
-    private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_DURATION = Duration.ofHours(1);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private FaultCommands() {}
 
@@ -39,27 +39,27 @@ final class FaultCommands {
                 description = "Duration of the fault, such as 30s, 5m or 1m30s; at most 1h (default: 60s).")
         private Duration time = Duration.ofMinutes(1);
 
-        Timed(CommandContext place) {
-            super(place);
+        Timed(CommandContext context) {
+            super(context);
         }
 
         /** Returns the command to send. Throws a {@link ParameterException} if an option is invalid. */
-        abstract Order order();
+        abstract ClusterCommand command();
 
         @Override
         final void validate() {
-            var _ = order();
+            var _ = command();
         }
 
         @Override
-        final void run(KnownCluster known, ClusterStatus seen)
+        final void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException {
-            requireUp(known, seen, member);
-            give(known, order());
+            requireUp(known, status, member);
+            send(known, command());
         }
 
-        final Duration lasting() {
-            return within("--for", time, LONGEST);
+        final Duration duration() {
+            return within("--for", time, MAX_DURATION);
         }
 
         final Duration within(String option, Duration value, Duration max) {
@@ -81,13 +81,13 @@ final class FaultCommands {
             footer = {"", "Examples:", "  e3fx isolate etcd2", "  e3fx isolate -c demo etcd1 --for 5m"})
     static final class Isolate extends Timed {
 
-        Isolate(CommandContext place) {
-            super(place);
+        Isolate(CommandContext context) {
+            super(context);
         }
 
         @Override
-        Order order() {
-            return new Order.Isolate(member, lasting());
+        ClusterCommand command() {
+            return new ClusterCommand.Isolate(member, duration());
         }
     }
 
@@ -109,13 +109,13 @@ final class FaultCommands {
                 description = "Latency added to each message; at most 1m (default: 200ms).")
         private Duration by = Duration.ofMillis(200);
 
-        Slow(CommandContext place) {
-            super(place);
+        Slow(CommandContext context) {
+            super(context);
         }
 
         @Override
-        Order order() {
-            return new Order.Slow(member, within("--by", by, LONGEST_DELAY), lasting());
+        ClusterCommand command() {
+            return new ClusterCommand.Slow(member, within("--by", by, MAX_DELAY), duration());
         }
     }
 
@@ -132,16 +132,16 @@ final class FaultCommands {
         @Parameters(arity = "0..1", paramLabel = "MEMBER", description = "Member name (default: all running members).")
         private Optional<String> member = Optional.empty();
 
-        Heal(CommandContext place) {
-            super(place);
+        Heal(CommandContext context) {
+            super(context);
         }
 
         @Override
-        void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
+        void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
             if (member.isPresent()) {
-                requireUp(known, seen, member.get());
+                requireUp(known, status, member.get());
             }
-            give(known, new Order.Heal(member));
+            send(known, new ClusterCommand.Heal(member));
         }
     }
 }

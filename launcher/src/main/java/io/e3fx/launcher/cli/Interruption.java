@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
  * the JVM delays its exit until the instance is closed.
  */
 final class Interruption implements AutoCloseable {
-    private static final int MOST_SECONDS = 30;
+    private static final int MAX_SECONDS = 30;
 
     private final Thread command = Thread.currentThread();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread hook = new Thread(() -> {
         command.interrupt();
         try {
-            var _ = closed.await(MOST_SECONDS, TimeUnit.SECONDS);
+            var _ = closed.await(MAX_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

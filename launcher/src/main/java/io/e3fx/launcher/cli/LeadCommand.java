@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,13 +17,13 @@ final class LeadCommand extends MemberCommand {
     @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
     private String member = "";
 
-    LeadCommand(CommandContext place) {
-        super(place);
+    LeadCommand(CommandContext context) {
+        super(context);
     }
 
     @Override
-    void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
-        var _ = requireUp(known, seen, member);
-        give(known, new Order.Lead(member));
+    void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
+        var _ = requireUp(known, status, member);
+        send(known, new ClusterCommand.Lead(member));
     }
 }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 final class LogsCommand implements Callable<Integer> {
 
     /** Short enough for new lines to appear without a noticeable delay. */
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private static final List<AnsiColours.Tone> TONES = List.of(
             AnsiColours.Tone.CYAN,
@@ -43,7 +43,7 @@ final class LogsCommand implements Callable<Integer> {
             AnsiColours.Tone.MAGENTA,
             AnsiColours.Tone.BLUE);
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
@@ -66,8 +66,8 @@ final class LogsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    LogsCommand(CommandContext place) {
-        this.place = place;
+    LogsCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
@@ -75,16 +75,16 @@ final class LogsCommand implements Callable<Integer> {
         if (count < 0) {
             throw new ParameterException(spec.commandLine(), "--lines must be 0 or more");
         }
-        ClusterStatus seen = place.existing(cluster.name()).look();
+        ClusterStatus status = context.existing(cluster.name()).readStatus();
         MergedLogs logs = new MergedLogs(
-                MemberNames.allOr(seen, members).stream()
+                MemberNames.allOr(status, members).stream()
                         .map(each -> new LogTail(each.member()))
                         .toList(),
-                (position, prefix) -> place.colours().paint(TONES.get(position % TONES.size()), prefix));
-        logs.last(count).forEach(place.console().out()::println);
-        while (follow && !place.console().isCut()) {
-            Thread.sleep(PAUSE);
-            logs.next().forEach(place.console().out()::println);
+                (position, prefix) -> context.colours().paint(TONES.get(position % TONES.size()), prefix));
+        logs.last(count).forEach(context.console().out()::println);
+        while (follow && !context.console().isOutputClosed()) {
+            Thread.sleep(POLL_INTERVAL);
+            logs.next().forEach(context.console().out()::println);
         }
         return ExitCode.OK;
     }

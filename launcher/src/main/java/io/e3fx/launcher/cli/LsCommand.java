@@ -22,26 +22,26 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  e3fx ls", "  e3fx ls --json"})
 final class LsCommand implements Callable<Integer> {
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final JsonOption json = new JsonOption();
 
-    LsCommand(CommandContext place) {
-        this.place = place;
+    LsCommand(CommandContext context) {
+        this.context = context;
     }
 
     /** One row of the listing. The status is empty if the cluster's file is corrupt. */
-    private record Line(KnownCluster known, Optional<ClusterStatus> seen, long bytes) {
+    private record Line(KnownCluster known, Optional<ClusterStatus> status, long bytes) {
 
         String state() {
-            if (seen.isEmpty()) {
+            if (status.isEmpty()) {
                 return "damaged";
             }
-            if (!seen.get().isRunning()) {
+            if (!status.get().isRunning()) {
                 return "stopped";
             }
-            return switch (seen.get().keeping()) {
+            return switch (status.get().ownership()) {
                 case OWNED -> "running";
                 case DETACHED -> "detached";
                 case NONE -> "ending";
@@ -50,35 +50,35 @@ final class LsCommand implements Callable<Integer> {
 
         /** How many members have a process, paused or not. */
         Optional<Long> up() {
-            return seen.map(cluster -> cluster.members().stream()
+            return status.map(cluster -> cluster.members().stream()
                     .filter(member -> member.state().processId().isPresent())
                     .count());
         }
 
         Optional<Long> members() {
-            return seen.map(cluster -> (long) cluster.members().size());
+            return status.map(cluster -> (long) cluster.members().size());
         }
 
         /** Describes the crashed members of a running cluster. */
         List<String> failures() {
-            return seen.map(FailedMember::sentences).orElse(List.of());
+            return status.map(FailedMember::failureLines).orElse(List.of());
         }
     }
 
     @Override
     public Integer call() throws CommandFailure {
-        List<Line> lines = place.clusters().stream().map(LsCommand::line).toList();
+        List<Line> lines = context.clusters().stream().map(LsCommand::line).toList();
         if (json.isWanted()) {
-            place.print(
+            context.print(
                     List.of(JsonOption.text(lines.stream().map(LsCommand::json).toList())));
         } else if (lines.isEmpty()) {
-            place.console().out().println("No clusters yet. Start one with 'e3fx up'.");
+            context.console().out().println("No clusters yet. Start one with 'e3fx up'.");
         } else {
-            place.print(table(lines).lines(place.colours()));
+            context.print(table(lines).lines(context.colours()));
             for (Line line : lines) {
                 line.failures()
                         .forEach(failure ->
-                                place.console().out().println(line.known().name() + ": " + failure));
+                                context.console().out().println(line.known().name() + ": " + failure));
             }
         }
         return ExitCode.OK;
@@ -86,7 +86,7 @@ final class LsCommand implements Callable<Integer> {
 
     private static Line line(KnownCluster known) {
         try {
-            return new Line(known, Optional.of(known.look()), known.sizeBytes());
+            return new Line(known, Optional.of(known.readStatus()), known.sizeBytes());
         } catch (ClusterException _) {
             return new Line(known, Optional.empty(), known.sizeBytes());
         }
@@ -108,8 +108,8 @@ final class LsCommand implements Callable<Integer> {
     }
 
     private static String ports(Line line) {
-        return line.seen().stream()
-                .flatMap(seen -> seen.layout().members().stream())
+        return line.status().stream()
+                .flatMap(status -> status.layout().members().stream())
                 .map(member -> Integer.toString(member.ports().clientPort()))
                 .collect(Collectors.joining(", "));
     }
@@ -136,10 +136,10 @@ final class LsCommand implements Callable<Integer> {
         return JsonObject.EMPTY
                 .with("name", line.known().name())
                 .with("state", line.state())
-                .with("ownerPid", line.seen().map(ClusterStatus::ownerPid))
+                .with("ownerPid", line.status().map(ClusterStatus::ownerPid))
                 .with("members", line.members())
                 .with("up", line.up())
-                .with("clientUrls", line.seen().map(seen -> seen.layout().endpoints()))
+                .with("clientUrls", line.status().map(status -> status.layout().endpoints()))
                 .with("folder", line.known().folder())
                 .with("folderBytes", line.bytes())
                 .with("failures", line.failures().isEmpty() ? JsonObject.NULL : line.failures());

@@ -81,41 +81,41 @@ public final class Main {
                         .description("Show the version.")
                         .build());
         configure(line, console);
-        takeAnyCase(line);
+        ignoreEnumCase(line);
         return line;
     }
 
-    private static void addClusterCommands(CommandLine line, CommandContext place) {
-        line.addSubcommand(new UpCommand(place));
-        line.addSubcommand(new DownCommand(place));
-        line.addSubcommand(new CommandLine(new RunCommand(place)).setStopAtPositional(true));
-        line.addSubcommand(new PsCommand(place));
-        line.addSubcommand(new StatusCommand(place));
-        line.addSubcommand(new LsCommand(place));
-        line.addSubcommand(new LogsCommand(place));
-        for (OrderCommand.Kind kind : OrderCommand.Kind.values()) {
-            line.addSubcommand(kind.commandName(), OrderCommand.commandLine(place, kind));
+    private static void addClusterCommands(CommandLine line, CommandContext context) {
+        line.addSubcommand(new UpCommand(context));
+        line.addSubcommand(new DownCommand(context));
+        line.addSubcommand(new CommandLine(new RunCommand(context)).setStopAtPositional(true));
+        line.addSubcommand(new PsCommand(context));
+        line.addSubcommand(new StatusCommand(context));
+        line.addSubcommand(new LsCommand(context));
+        line.addSubcommand(new LogsCommand(context));
+        for (LifecycleCommand.Kind kind : LifecycleCommand.Kind.values()) {
+            line.addSubcommand(kind.commandName(), LifecycleCommand.commandLine(context, kind));
         }
-        line.addSubcommand(new LeadCommand(place));
-        line.addSubcommand(new FaultCommands.Isolate(place));
-        line.addSubcommand(new FaultCommands.Slow(place));
-        line.addSubcommand(new FaultCommands.Heal(place));
-        line.addSubcommand(new ExperimentCommand(place));
-        line.addSubcommand(new MembershipCommands.Add(place));
-        line.addSubcommand(new MembershipCommands.Remove(place));
-        line.addSubcommand(new MembershipCommands.Wipe(place));
-        line.addSubcommand(new ResetCommand(place));
-        line.addSubcommand(new SaveCommand(place));
-        line.addSubcommand(new EjectCommand(place));
-        line.addSubcommand(new EnvCommand(place));
-        line.addSubcommand(new BenchCommand(place));
-        line.addSubcommand(new DuCommand(place));
-        line.addSubcommand(new DoctorCommand(place));
-        line.addSubcommand(new CompletionCommand(place));
+        line.addSubcommand(new LeadCommand(context));
+        line.addSubcommand(new FaultCommands.Isolate(context));
+        line.addSubcommand(new FaultCommands.Slow(context));
+        line.addSubcommand(new FaultCommands.Heal(context));
+        line.addSubcommand(new ExperimentCommand(context));
+        line.addSubcommand(new MembershipCommands.Add(context));
+        line.addSubcommand(new MembershipCommands.Remove(context));
+        line.addSubcommand(new MembershipCommands.Wipe(context));
+        line.addSubcommand(new ResetCommand(context));
+        line.addSubcommand(new SaveCommand(context));
+        line.addSubcommand(new EjectCommand(context));
+        line.addSubcommand(new EnvCommand(context));
+        line.addSubcommand(new BenchCommand(context));
+        line.addSubcommand(new DuCommand(context));
+        line.addSubcommand(new DoctorCommand(context));
+        line.addSubcommand(new CompletionCommand(context));
     }
 
     /** Makes enum values case-insensitive, except in {@code ctl}, which must behave like etcdctl. */
-    private static void takeAnyCase(CommandLine line) {
+    private static void ignoreEnumCase(CommandLine line) {
         line.getSubcommands().forEach((name, command) -> {
             if (!name.equals(CTL)) {
                 command.setCaseInsensitiveEnumValuesAllowed(true);
@@ -128,7 +128,7 @@ public final class Main {
             CommandLine line, String name, List<String> args, Console console, Map<String, String> environment) {
         CommandLine v2 = Objects.requireNonNull(line.getSubcommands().get(CTL));
         CommandLine v3 = Objects.requireNonNull(line.getSubcommands().get(ETCDCTL));
-        Optional<V3Fallback> fallback = V3Fallback.of(v2, v3, CtlV3.ELSEWHERE, args, environment);
+        Optional<V3Fallback> fallback = V3Fallback.of(v2, v3, CtlV3.UNSUPPORTED, args, environment);
         if (fallback.isPresent()) {
             return CtlV3.run(
                     name, console, fallback.get().environment(), fallback.get().arguments());

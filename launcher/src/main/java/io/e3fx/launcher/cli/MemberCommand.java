@@ -4,7 +4,7 @@ import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -22,36 +22,36 @@ import picocli.CommandLine.Mixin;
         })
 abstract class MemberCommand implements Callable<Integer> {
 
-    final CommandContext place;
+    final CommandContext context;
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
 
-    MemberCommand(CommandContext place) {
-        this.place = place;
+    MemberCommand(CommandContext context) {
+        this.context = context;
     }
 
     /** Checks the options before the cluster is looked up. */
     void validate() {}
 
-    abstract void run(KnownCluster known, ClusterStatus seen)
+    abstract void run(KnownCluster known, ClusterStatus status)
             throws CommandFailure, ClusterException, InterruptedException, IOException;
 
     @Override
     public final Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         validate();
-        KnownCluster known = place.existing(cluster.name());
-        run(known, known.look());
+        KnownCluster known = context.existing(cluster.name());
+        run(known, known.readStatus());
         return ExitCode.OK;
     }
 
     /** Sends the request to the cluster's owner, and prints the result. */
-    final void give(KnownCluster known, Order order) throws ClusterException, InterruptedException {
-        place.console().out().println(known.give(order, NodeRuntime.find()));
+    final void send(KnownCluster known, ClusterCommand command) throws ClusterException, InterruptedException {
+        context.console().out().println(known.execute(command, NodeRuntime.find()));
     }
 
-    static void requireRunning(KnownCluster known, ClusterStatus seen) throws CommandFailure {
-        if (!seen.isRunning()) {
+    static void requireRunning(KnownCluster known, ClusterStatus status) throws CommandFailure {
+        if (!status.isRunning()) {
             throw CommandFailure.notRunning(known);
         }
     }
@@ -61,9 +61,9 @@ abstract class MemberCommand implements Callable<Integer> {
      *
      * @throws CommandFailure otherwise, with a suggested fix
      */
-    static ClusterStatus.Sighted requireUp(KnownCluster known, ClusterStatus seen, String name) throws CommandFailure {
-        ClusterStatus.Sighted member = MemberNames.require(seen, name);
-        requireRunning(known, seen);
+    static ClusterStatus.ObservedMember requireUp(KnownCluster known, ClusterStatus status, String name) throws CommandFailure {
+        ClusterStatus.ObservedMember member = MemberNames.require(status, name);
+        requireRunning(known, status);
         return switch (member.state()) {
             case ProcessState.Up _ -> member;
             case ProcessState.Paused _ ->

@@ -15,10 +15,10 @@ final class MemberNames {
      *
      * @throws CommandFailure if it does not exist; the message suggests a similar name or lists all names
      */
-    static ClusterStatus.Sighted require(ClusterStatus seen, String name) throws CommandFailure {
+    static ClusterStatus.ObservedMember require(ClusterStatus status, String name) throws CommandFailure {
         List<String> names =
-                seen.members().stream().map(member -> member.member().name()).toList();
-        return seen.member(name)
+                status.members().stream().map(member -> member.member().name()).toList();
+        return status.member(name)
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "unknown member '" + name + "'"
@@ -28,13 +28,13 @@ final class MemberNames {
     }
 
     /** Returns the named members without duplicates, or all members if {@code names} is empty. */
-    static List<ClusterStatus.Sighted> allOr(ClusterStatus seen, List<String> names) throws CommandFailure {
+    static List<ClusterStatus.ObservedMember> allOr(ClusterStatus status, List<String> names) throws CommandFailure {
         if (names.isEmpty()) {
-            return seen.members();
+            return status.members();
         }
-        List<ClusterStatus.Sighted> members = new ArrayList<>();
+        List<ClusterStatus.ObservedMember> members = new ArrayList<>();
         for (String name : names.stream().distinct().toList()) {
-            members.add(require(seen, name));
+            members.add(require(status, name));
         }
         return members;
     }

@@ -27,7 +27,7 @@ import java.util.OptionalLong;
  * @param response absent if it did not respond
  */
 record MemberReport(
-        ClusterStatus.Sighted seen, boolean isServing, Optional<Response> response, Optional<MemberFaults> faults)
+        ClusterStatus.ObservedMember seen, boolean isServing, Optional<Response> response, Optional<MemberFaults> faults)
         implements MemberPoller.Claim {
 
     /** A healthy local member responds within milliseconds. */
@@ -41,7 +41,7 @@ record MemberReport(
         }
     }
 
-    private static MemberReport of(ClusterStatus.Sighted seen, V2Client client) throws InterruptedException {
+    private static MemberReport of(ClusterStatus.ObservedMember seen, V2Client client) throws InterruptedException {
         if (!(seen.state() instanceof ProcessState.Up)) {
             return new MemberReport(seen, false, Optional.empty(), Optional.empty());
         }

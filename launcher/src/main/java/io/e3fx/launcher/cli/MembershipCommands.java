@@ -5,7 +5,7 @@ import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,20 +28,20 @@ final class MembershipCommands {
         @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
         private String member = "";
 
-        private final Function<String, Order> order;
+        private final Function<String, ClusterCommand> command;
 
-        Destructive(CommandContext place, Function<String, Order> order) {
-            super(place);
-            this.order = order;
+        Destructive(CommandContext context, Function<String, ClusterCommand> command) {
+            super(context);
+            this.command = command;
         }
 
         @Override
-        final void run(KnownCluster known, ClusterStatus seen)
+        final void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException, IOException {
-            var _ = MemberNames.require(seen, member);
-            requireRunning(known, seen);
-            yes.confirm(place, "the data of member " + member);
-            give(known, order.apply(member));
+            var _ = MemberNames.require(status, member);
+            requireRunning(known, status);
+            yes.confirm(context, "the data of member " + member);
+            send(known, command.apply(member));
         }
     }
 
@@ -61,19 +61,19 @@ final class MembershipCommands {
                 description = "Member name (default: the first unused of etcd1, etcd2, …).")
         private Optional<String> name = Optional.empty();
 
-        Add(CommandContext place) {
-            super(place);
+        Add(CommandContext context) {
+            super(context);
         }
 
         @Override
-        void run(KnownCluster known, ClusterStatus seen) throws CommandFailure, ClusterException, InterruptedException {
-            requireRunning(known, seen);
+        void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
+            requireRunning(known, status);
             if (name.isPresent() && !ClusterName.isValid(name.get())) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
                         "invalid member name '" + name.get() + "': use letters, digits, dots, underscores and hyphens");
             }
-            give(known, new Order.Add(name));
+            send(known, new ClusterCommand.Add(name));
         }
     }
 
@@ -87,8 +87,8 @@ final class MembershipCommands {
             footer = {"", "Examples:", "  e3fx remove etcd4", "  e3fx remove -c demo etcd1 --yes"})
     static final class Remove extends Destructive {
 
-        Remove(CommandContext place) {
-            super(place, Order.Remove::new);
+        Remove(CommandContext context) {
+            super(context, ClusterCommand.Remove::new);
         }
     }
 
@@ -102,8 +102,8 @@ final class MembershipCommands {
             footer = {"", "Examples:", "  e3fx wipe etcd2", "  e3fx wipe -c demo etcd1 --yes"})
     static final class Wipe extends Destructive {
 
-        Wipe(CommandContext place) {
-            super(place, Order.Wipe::new);
+        Wipe(CommandContext context) {
+            super(context, ClusterCommand.Wipe::new);
         }
     }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  e3fx ps", "  e3fx ps demo", "  e3fx ps --json"})
 final class PsCommand implements Callable<Integer> {
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -40,8 +40,8 @@ final class PsCommand implements Callable<Integer> {
     @Mixin
     private final JsonOption json = new JsonOption();
 
-    PsCommand(CommandContext place) {
-        this.place = place;
+    PsCommand(CommandContext context) {
+        this.context = context;
     }
 
     /** A member's status, with the process statistics from the operating system. */
@@ -49,19 +49,19 @@ final class PsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus seen = known.readStatus();
         StorageStatus storage = known.storage(seen);
         List<Line> lines = MemberReport.of(seen).stream().map(PsCommand::line).toList();
         if (json.isWanted()) {
             NodeRuntime runtime = NodeRuntime.find();
-            place.print(List.of(JsonOption.text(lines.stream()
+            context.print(List.of(JsonOption.text(lines.stream()
                     .map(line -> json(line, seen.layout(), runtime).and(StorageReport.json(storage)))
                     .toList())));
         } else {
-            place.print(table(lines).lines(place.colours()));
-            place.print(StorageReport.problems(storage, place.colours()));
-            place.print(FailedMember.lines(seen));
+            context.print(table(lines).lines(context.colours()));
+            context.print(StorageReport.problems(storage, context.colours()));
+            context.print(FailedMember.lines(seen));
         }
         return ExitCode.OK;
     }
@@ -73,7 +73,7 @@ final class PsCommand implements Callable<Integer> {
                 pid.map(ProcessMemory::residentBytes).orElse(OptionalLong.empty()),
                 pid.flatMap(ProcessHandle::of)
                         .flatMap(process -> process.info().startInstant())
-                        .map(began -> Duration.between(began, Instant.now())));
+                        .map(startedAt -> Duration.between(startedAt, Instant.now())));
     }
 
     private static Table table(List<Line> lines) {
@@ -103,7 +103,7 @@ final class PsCommand implements Callable<Integer> {
     }
 
     private static String stateAndFaults(MemberReport report) {
-        String faults = FaultWords.of(report.faults());
+        String faults = FaultText.of(report.faults());
         return state(report) + (faults.isEmpty() ? "" : ", " + faults);
     }
 
@@ -123,7 +123,7 @@ final class PsCommand implements Callable<Integer> {
     static AnsiColours.Tone tone(MemberReport report) {
         return switch (report.seen().state()) {
             case ProcessState.Up _ ->
-                report.isServing() && FaultWords.of(report.faults()).isEmpty()
+                report.isServing() && FaultText.of(report.faults()).isEmpty()
                         ? AnsiColours.Tone.GOOD
                         : AnsiColours.Tone.WARNING;
             case ProcessState.Paused _ -> AnsiColours.Tone.WARNING;
@@ -133,7 +133,7 @@ final class PsCommand implements Callable<Integer> {
     }
 
     /** Returns the value of the JSON field {@code state}. */
-    static String stateWord(MemberReport report) {
+    static String jsonState(MemberReport report) {
         return switch (report.seen().state()) {
             case ProcessState.Up _ -> report.isServing() ? "up" : "unready";
             case ProcessState.Paused _ -> "paused";
@@ -143,8 +143,8 @@ final class PsCommand implements Callable<Integer> {
     }
 
     /** Returns the cause of the member's crash, for the JSON field {@code lastWords}. */
-    static Optional<String> lastWords(MemberReport report) {
-        return report.seen().state() instanceof ProcessState.Failed failed ? failed.lastWords() : Optional.empty();
+    static Optional<String> failureMessage(MemberReport report) {
+        return report.seen().state() instanceof ProcessState.Failed failed ? failed.failureMessage() : Optional.empty();
     }
 
     private static JsonObject json(Line line, ClusterLayout layout, NodeRuntime runtime) {
@@ -154,19 +154,19 @@ final class PsCommand implements Callable<Integer> {
         return JsonObject.EMPTY
                 .with("name", report.name())
                 .with("command", NodeCommand.of(runtime, layout, member).arguments())
-                .with("state", stateWord(report))
+                .with("state", jsonState(report))
                 .with("exitCode", state instanceof ProcessState.Failed failed ? failed.exitCode() : JsonObject.NULL)
                 .with("pid", state.processId())
                 .with("role", report.role())
                 .with("raftTerm", report.raftTerm())
                 .with("raftIndex", report.raftIndex())
-                .and(FaultWords.json(report.faults()))
+                .and(FaultText.json(report.faults()))
                 .with("memoryBytes", line.memoryBytes())
                 .with("uptimeSeconds", line.uptime().map(Duration::toSeconds))
                 .with("clientUrl", member.endpoint())
                 .with("peerUrl", member.peerUrl())
                 .with("dataDirectory", member.dataDirectory())
                 .with("logFile", member.logFile())
-                .with("lastWords", lastWords(report));
+                .with("lastWords", failureMessage(report));
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  e3fx reset", "  e3fx reset demo --yes", "  e3fx reset demo --forget"})
 final class ResetCommand implements Callable<Integer> {
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -32,20 +32,20 @@ final class ResetCommand implements Callable<Integer> {
             description = "Delete the whole cluster directory, including the member count and ports.")
     private boolean forget;
 
-    ResetCommand(CommandContext place) {
-        this.place = place;
+    ResetCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-        KnownCluster known = place.existing(cluster.name());
-        yes.confirmWipe(place, known);
+        KnownCluster known = context.existing(cluster.name());
+        yes.confirmWipe(context, known);
         if (forget) {
             known.wipe(KnownCluster.Extent.EVERYTHING);
-            place.console().out().println(known.name() + ": deleted, including its size and ports");
+            context.console().out().println(known.name() + ": deleted, including its size and ports");
         } else {
             known.wipe(KnownCluster.Extent.DATA);
-            place.console()
+            context.console()
                     .out()
                     .println(known.name() + ": data deleted; '" + ClusterName.commandLine("up", known.name())
                             + "' bootstraps the cluster again");

@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
 final class SaveCommand implements Callable<Integer> {
 
     /** How long to wait for the remaining members once a majority is ready. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "Output file; prompts before overwriting.")
     private Path file = Path.of("");
@@ -50,31 +50,31 @@ final class SaveCommand implements Callable<Integer> {
     @Mixin
     private final YesOption yes = new YesOption();
 
-    SaveCommand(CommandContext place) {
-        this.place = place;
+    SaveCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
-        KnownCluster known = place.existing(cluster.name());
+        KnownCluster known = context.existing(cluster.name());
         if (Files.isRegularFile(file)) {
-            yes.confirm(place, "the contents of " + file);
+            yes.confirm(context, "the contents of " + file);
         } else if (Files.exists(file) || !Files.isDirectory(file.resolveSibling("."))) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     file + " is not a regular file, or its directory does not exist: specify another path");
         }
-        if (known.look().isRunning()) {
+        if (known.readStatus().isRunning()) {
             known.save(file);
         } else {
-            place.console().err().println("The cluster is not running. Starting it temporarily…");
+            context.console().err().println("The cluster is not running. Starting it temporarily…");
             try (LocalCluster started = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {})) {
                 started.start();
-                started.awaitReady(PATIENCE);
+                started.awaitReady(READY_TIMEOUT);
                 known.save(file);
             }
         }
-        place.console().out().println(known.name() + ": saved to " + file + " (" + Sizes.text(Files.size(file)) + ")");
+        context.console().out().println(known.name() + ": saved to " + file + " (" + Sizes.text(Files.size(file)) + ")");
         return ExitCode.OK;
     }
 }

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.MemberPoller;
 import io.e3fx.launcher.client.admin.SpaceQuota;
 import io.e3fx.launcher.cluster.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
-import io.e3fx.launcher.cluster.ClusterStatus.Keeping;
+import io.e3fx.launcher.cluster.ClusterStatus.Ownership;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.text.Sizes;
@@ -44,7 +44,7 @@ final class StatusCommand implements Callable<Integer> {
         STOPPED
     }
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -52,19 +52,19 @@ final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final JsonOption json = new JsonOption();
 
-    StatusCommand(CommandContext place) {
-        this.place = place;
+    StatusCommand(CommandContext context) {
+        this.context = context;
     }
 
     private record Report(
             KnownCluster known,
-            ClusterStatus seen,
+            ClusterStatus status,
             List<MemberReport> members,
             Optional<String> unprotectedKeyspace,
             StorageStatus storage) {
 
         Health health() {
-            if (!seen.isRunning()) {
+            if (!status.isRunning()) {
                 return Health.STOPPED;
             }
             long serving = serving();
@@ -101,15 +101,15 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
-        KnownCluster known = place.existing(cluster.name());
-        ClusterStatus seen = known.look();
-        List<MemberReport> members = MemberReport.of(seen);
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
+        List<MemberReport> members = MemberReport.of(status);
         Report report =
-                new Report(known, seen, members, MemberReport.unprotectedKeyspace(members), known.storage(seen));
+                new Report(known, status, members, MemberReport.unprotectedKeyspace(members), known.storage(status));
         if (json.isWanted()) {
-            place.console().out().println(JsonOption.text(json(report)));
+            context.console().out().println(JsonOption.text(json(report)));
         } else {
-            place.print(lines(report, place.colours()));
+            context.print(lines(report, context.colours()));
         }
         return switch (report.health()) {
             case HEALTHY -> ExitCode.OK;
@@ -133,18 +133,18 @@ final class StatusCommand implements Callable<Integer> {
             report.etcdIndex().ifPresent(index -> lines.add("  etcd index  " + index));
         }
         report.members().stream()
-                .filter(member -> !FaultWords.of(member.faults()).isEmpty())
-                .map(member -> member.name() + ": " + FaultWords.of(member.faults()))
+                .filter(member -> !FaultText.of(member.faults()).isEmpty())
+                .map(member -> member.name() + ": " + FaultText.of(member.faults()))
                 .forEach(line -> lines.add("  Faults      " + line));
         report.unprotectedKeyspace()
                 .map(api -> "the %1$s keyspace is unprotected: enable %1$s auth too".formatted(api))
                 .ifPresent(line -> lines.add("  Auth        " + colours.paint(AnsiColours.Tone.WARNING, line)));
         report.storage().quota().ifPresent(quota -> lines.add("  v3 data     " + StorageReport.usage(quota)));
         StorageReport.problems(report.storage(), colours).forEach(line -> lines.add("  " + line));
-        FailedMember.lines(report.seen()).forEach(line -> lines.add("  " + line));
-        lines.add("  Owner       " + keeper(report.seen()));
+        FailedMember.lines(report.status()).forEach(line -> lines.add("  " + line));
+        lines.add("  Owner       " + ownerText(report.status()));
         lines.add("  Clients     "
-                + report.seen().layout().endpoints().stream()
+                + report.status().layout().endpoints().stream()
                         .map(Endpoint::toString)
                         .collect(Collectors.joining(",")));
         lines.add("  Data        "
@@ -162,12 +162,12 @@ final class StatusCommand implements Callable<Integer> {
         return switch (report.health()) {
             case HEALTHY -> colours.paint(AnsiColours.Tone.GOOD, "healthy") + ", " + count;
             case DEGRADED -> {
-                String silent = report.members().stream()
+                String notReady = report.members().stream()
                         .filter(member -> !member.isServing())
                         .map(member -> member.name() + " (" + problem(member) + ")")
                         .collect(Collectors.joining(", "));
                 yield colours.paint(AnsiColours.Tone.WARNING, "degraded") + ", " + count
-                        + (silent.isEmpty() ? "" : "; not ready: " + silent)
+                        + (notReady.isEmpty() ? "" : "; not ready: " + notReady)
                         + (report.storage().isDiskFull() ? "; disk full" : "")
                         + report.storage().alarms().stream()
                                 .map(alarm -> "; alarm " + alarm)
@@ -176,15 +176,15 @@ final class StatusCommand implements Callable<Integer> {
             case NO_LEADER ->
                 colours.paint(AnsiColours.Tone.BAD, "no leader")
                         + ": "
-                        + report.seen().quorum().sentence();
+                        + report.status().quorum().message();
             case STOPPED -> colours.paint(AnsiColours.Tone.FAINT, "stopped");
         };
     }
 
-    private static String keeper(ClusterStatus seen) {
-        return switch (seen.keeping()) {
+    private static String ownerText(ClusterStatus status) {
+        return switch (status.ownership()) {
             case OWNED ->
-                "process " + (seen.ownerPid().isPresent() ? seen.ownerPid().getAsLong() : "?")
+                "process " + (status.ownerPid().isPresent() ? status.ownerPid().getAsLong() : "?")
                         + " (the cluster stops when it exits)";
             case DETACHED -> "none (detached, runs until 'down')";
             case NONE -> "none";
@@ -195,15 +195,15 @@ final class StatusCommand implements Callable<Integer> {
         return JsonObject.EMPTY
                 .with("name", report.known().name())
                 .with("health", report.health())
-                .with("keptBy", word(report.seen().keeping()))
-                .with("ownerPid", report.seen().ownerPid())
+                .with("keptBy", jsonValue(report.status().ownership()))
+                .with("ownerPid", report.status().ownerPid())
                 .with("leader", report.leader().map(MemberReport::name))
                 .with("raftTerm", report.raftTerm())
                 .with("etcdIndex", report.etcdIndex())
                 .with(
                         "members",
                         report.members().stream().map(StatusCommand::json).toList())
-                .with("clientUrls", report.seen().layout().endpoints())
+                .with("clientUrls", report.status().layout().endpoints())
                 .with("folder", report.known().folder())
                 .with("folderBytes", report.known().sizeBytes())
                 .with("unprotectedKeyspace", report.unprotectedKeyspace())
@@ -215,14 +215,14 @@ final class StatusCommand implements Callable<Integer> {
     private static JsonObject json(MemberReport member) {
         return JsonObject.EMPTY
                 .with("name", member.name())
-                .with("state", PsCommand.stateWord(member))
-                .and(FaultWords.json(member.faults()))
-                .with("lastWords", PsCommand.lastWords(member));
+                .with("state", PsCommand.jsonState(member))
+                .and(FaultText.json(member.faults()))
+                .with("lastWords", PsCommand.failureMessage(member));
     }
 
     /** Returns the value of the JSON field {@code keptBy}. */
-    static String word(Keeping keeping) {
-        return switch (keeping) {
+    static String jsonValue(Ownership ownership) {
+        return switch (ownership) {
             case OWNED -> "owner";
             case DETACHED -> "detached";
             case NONE -> "nobody";

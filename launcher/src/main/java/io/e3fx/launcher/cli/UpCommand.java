@@ -54,11 +54,11 @@ import picocli.CommandLine.Spec;
 final class UpCommand implements Callable<Integer> {
 
     /** Long enough for one member to replay a long log while the others are ready. Startup usually takes seconds. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
 
-    private final CommandContext place;
+    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -115,44 +115,44 @@ final class UpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    UpCommand(CommandContext place) {
-        this.place = place;
+    UpCommand(CommandContext context) {
+        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, InterruptedException, IOException {
-        KnownCluster known = place.cluster(cluster.name());
-        ClusterSpec wished = wished();
-        UpReport report = new UpReport(place);
-        UpShutdown ending = new UpShutdown(report);
+        KnownCluster known = context.cluster(cluster.name());
+        ClusterSpec requestedSpec = requestedSpec();
+        UpReport report = new UpReport(context);
+        UpShutdown shutdown = new UpShutdown(report);
         try {
             if (from.isPresent()) {
-                wished.checkSnapshot();
-                checkPlace(from.get(), known);
-                place.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
+                requestedSpec.checkSnapshot();
+                requireOutsideCluster(from.get(), known);
+                context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
             }
             if (fresh && known.exists()) {
-                yes.confirmWipe(place, known);
+                yes.confirmWipe(context, known);
                 known.wipe(KnownCluster.Extent.DATA);
             }
             boolean isMemoryPending = isChangedWhileRunning(known);
-            LocalCluster opened = LocalCluster.open(known.folder(), wished, NodeRuntime.find(), report);
-            ending.closes(opened);
+            LocalCluster opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
+            shutdown.closeOnExit(opened);
             if (isMemoryPending) {
                 report.memoryPending(known.name());
             }
-            return serve(known, opened, report, ending);
+            return serve(known, opened, report, shutdown);
         } catch (ClusterException e) {
-            if (!ending.isUnderWay()) {
+            if (!shutdown.isInProgress()) {
                 report.failed(e);
             }
             return ExitCode.FAILED;
         } finally {
-            ending.over();
+            shutdown.finished();
         }
     }
 
-    private static void checkPlace(Path file, KnownCluster known) throws CommandFailure, IOException {
+    private static void requireOutsideCluster(Path file, KnownCluster known) throws CommandFailure, IOException {
         if (known.exists() && file.toRealPath().startsWith(known.folder().toRealPath())) {
             throw new CommandFailure(
                     ExitCode.FAILED, file + " is inside this cluster's directory: move it elsewhere first");
@@ -163,28 +163,28 @@ final class UpCommand implements Callable<Integer> {
         if (memory.value().isEmpty() || !known.exists()) {
             return false;
         }
-        ClusterStatus before = known.look();
-        return before.keeping() == ClusterStatus.Keeping.DETACHED
+        ClusterStatus before = known.readStatus();
+        return before.ownership() == ClusterStatus.Ownership.DETACHED
                 && before.isRunning()
                 && !before.layout().settings().memory().equals(memory.value());
     }
 
-    private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown ending)
+    private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown shutdown)
             throws ClusterException, InterruptedException {
-        report.founded(opened.layout());
+        report.starting(opened.layout());
         if (from.isPresent() && memory.value().isEmpty()) {
-            opened.layout().settings().memory().ifPresent(report::memoryChosen);
+            opened.layout().settings().memory().ifPresent(report::memorySelected);
         }
         opened.start();
-        opened.awaitReady(PATIENCE);
+        opened.awaitReady(READY_TIMEOUT);
         if (detach) {
             opened.keepRunning();
-            report.ready(opened, UpReport.Afterwards.DETACHED);
+            report.ready(opened, UpReport.OnExit.DETACHED);
             reportStorage(known, report);
-            return opened.quorum().isThere() ? ExitCode.OK : ExitCode.FAILED;
+            return opened.quorum().hasMajority() ? ExitCode.OK : ExitCode.FAILED;
         }
-        report.ready(opened, opened.isKeptRunning() ? UpReport.Afterwards.AS_FOUND : UpReport.Afterwards.STOPPED);
-        ending.serving();
+        report.ready(opened, opened.isDetached() ? UpReport.OnExit.ALREADY_DETACHED : UpReport.OnExit.STOPPED);
+        shutdown.serving();
         do {
             reportStorage(known, report);
         } while (!opened.awaitDown(STORAGE_INTERVAL));
@@ -193,22 +193,22 @@ final class UpCommand implements Callable<Integer> {
 
     private static void reportStorage(KnownCluster known, UpReport report) throws InterruptedException {
         try {
-            report.storage(known.storage(known.look()));
+            report.storage(known.storage(known.readStatus()));
         } catch (ClusterException _) {
             // A corrupt cluster.json must not stop running members.
         }
     }
 
-    private ClusterSpec wished() {
+    private ClusterSpec requestedSpec() {
         try {
             return new ClusterSpec(
-                    wish(members), wish(basePort), hostWhitelist, memory.value(), from.map(SavedCluster::new));
+                    toOptionalInt(members), toOptionalInt(basePort), hostWhitelist, memory.value(), from.map(SavedCluster::new));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
     }
 
-    private static OptionalInt wish(Optional<Integer> number) {
+    private static OptionalInt toOptionalInt(Optional<Integer> number) {
         return number.map(OptionalInt::of).orElseGet(OptionalInt::empty);
     }
 }

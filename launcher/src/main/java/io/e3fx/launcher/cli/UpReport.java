@@ -37,14 +37,14 @@ final class UpReport implements ClusterListener {
 
     // Ctrl+C reaches the members too, so a member's exit is reported only if no shutdown begins within this time.
     private static final int INTERRUPT_GRACE_MILLIS = 500;
-    private static final String ETCDCTLS_DEFAULT = "http://127.0.0.1:2379";
+    private static final String ETCDCTL_DEFAULT_ENDPOINT = "http://127.0.0.1:2379";
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     /** What happens to the members when the command exits. */
-    enum Afterwards {
+    enum OnExit {
         STOPPED,
         /** The members were already detached, and keep running. */
-        AS_FOUND,
+        ALREADY_DETACHED,
         /** The command exits immediately, and the members keep running. */
         DETACHED
     }
@@ -60,30 +60,30 @@ final class UpReport implements ClusterListener {
     private final RedrawnLines redrawn;
     private final List<ClusterEvent> early = new ArrayList<>();
     private List<String> storageProblems = List.of();
-    private boolean isFounded;
+    private boolean isHeaderPrinted;
     private boolean isServing;
     private Supplier<Quorum> quorum = () -> new Quorum(0, 0);
 
-    UpReport(CommandContext place) {
-        this.console = place.console();
-        this.colours = place.colours();
-        this.isInPlace = AnsiColours.canMove(console, place.environment());
+    UpReport(CommandContext context) {
+        this.console = context.console();
+        this.colours = context.colours();
+        this.isInPlace = AnsiColours.canMove(console, context.environment());
         this.redrawn = new RedrawnLines(console.out());
     }
 
     /** Prints the cluster's size and directory, followed by any events received so far. */
-    synchronized void founded(ClusterLayout layout) {
+    synchronized void starting(ClusterLayout layout) {
         int members = layout.members().size();
         console.out()
                 .println("Starting " + members + (members == 1 ? " member in " : " members in ") + layout.folder());
         checklist.begin(layout);
-        isFounded = true;
+        isHeaderPrinted = true;
         redraw();
-        early.forEach(this::tell);
+        early.forEach(this::report);
     }
 
     /** Reports the memory that was chosen for a snapshot. */
-    synchronized void memoryChosen(MemberMemory size) {
+    synchronized void memorySelected(MemberMemory size) {
         console.out()
                 .println("Each member may use " + size
                         + " of memory so that the snapshot fits. Use --memory to change this.");
@@ -95,34 +95,34 @@ final class UpReport implements ClusterListener {
             if (isExpected()) {
                 return;
             }
-            tell(death);
+            report(death);
         } else if (!(event instanceof ClusterEvent.Stopped) || stopping.getCount() > 0) {
-            tell(event);
+            report(event);
         }
     }
 
-    private synchronized void tell(ClusterEvent event) {
-        if (!isFounded) {
+    private synchronized void report(ClusterEvent event) {
+        if (!isHeaderPrinted) {
             early.add(event);
             return;
         }
-        checklist.note(event);
-        if (isServing && isOnTheWay(event)) {
+        checklist.onEvent(event);
+        if (isServing && isIntermediate(event)) {
             return;
         }
         if (isServing) {
-            news(EventWords.of(event));
-            if (isLoss(event) && !quorum.get().isThere()) {
-                news(quorum.get().sentence());
+            printWithTime(EventText.of(event));
+            if (isLoss(event) && !quorum.get().hasMajority()) {
+                printWithTime(quorum.get().message());
             }
         } else if (isInPlace) {
             redraw();
         } else {
-            console.out().println("  " + EventWords.of(event));
+            console.out().println("  " + EventText.of(event));
         }
     }
 
-    private void news(String line) {
+    private void printWithTime(String line) {
         console.out().println(LocalTime.now(ZoneId.systemDefault()).format(CLOCK) + "  " + line);
     }
 
@@ -132,8 +132,8 @@ final class UpReport implements ClusterListener {
     }
 
     /** Returns whether the event is an intermediate step that a more informative event soon follows. */
-    private static boolean isOnTheWay(ClusterEvent event) {
-        return event instanceof ClusterEvent.PortsChosen || event instanceof ClusterEvent.Listening;
+    private static boolean isIntermediate(ClusterEvent event) {
+        return event instanceof ClusterEvent.PortsAssigned || event instanceof ClusterEvent.Listening;
     }
 
     private void redraw() {
@@ -143,7 +143,7 @@ final class UpReport implements ClusterListener {
     }
 
     /** Prints the member table, the members' command lines and example requests. */
-    synchronized void ready(LocalCluster cluster, Afterwards afterwards) {
+    synchronized void ready(LocalCluster cluster, OnExit onExit) {
         List<MemberLayout> members = cluster.layout().members();
         Table table = new Table("Member", "Client", "Peer", "State");
         try (V2Client client = new V2Client(cluster.layout().endpoints())) {
@@ -167,23 +167,23 @@ final class UpReport implements ClusterListener {
         lines.add("");
         for (MemberLayout member : members) {
             if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
-                String sentence = failed.sentence(member.name());
-                lines.addAll(FailedMember.lines(cluster.layout(), member, sentence, cluster.quorum()));
+                String message = failed.message(member.name());
+                lines.addAll(FailedMember.lines(cluster.layout(), member, message, cluster.quorum()));
                 lines.add("");
             }
         }
         quorum = cluster::quorum;
-        if (quorum.get().isThere()) {
+        if (quorum.get().hasMajority()) {
             lines.add("Try:");
             lines.addAll(examples(cluster.endpoints()));
         } else {
-            lines.add(quorum.get().sentence());
+            lines.add(quorum.get().message());
         }
         lines.add("");
         lines.add(
-                switch (afterwards) {
+                switch (onExit) {
                     case STOPPED -> "Ctrl+C stops all members and keeps their data.";
-                    case AS_FOUND ->
+                    case ALREADY_DETACHED ->
                         "Ctrl+C exits only this command. The members are detached and keep running: "
                                 + nextCommands(cluster.layout());
                     case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
@@ -200,7 +200,7 @@ final class UpReport implements ClusterListener {
             return;
         }
         storageProblems = lines;
-        (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines).forEach(this::news);
+        (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines).forEach(this::printWithTime);
     }
 
     /** Warns that running members keep their current heap size until they are restarted. */
@@ -219,11 +219,11 @@ final class UpReport implements ClusterListener {
     /**
      * Stops reporting member exits, which are expected from now on.
      *
-     * @param isNews whether to announce the shutdown; false if {@code down} has already stopped the members
+     * @param announce whether to announce the shutdown; false if {@code down} has already stopped the members
      */
-    void stopping(boolean isNews) {
+    void stopping(boolean announce) {
         stopping.countDown();
-        if (isNews && !failed) {
+        if (announce && !failed) {
             console.out().println("Stopping the members…");
         }
     }
@@ -238,14 +238,14 @@ final class UpReport implements ClusterListener {
     /**
      * Prints the final line when the members keep running.
      *
-     * @param isNews false if the user has already been informed
+     * @param announce false if the user has already been informed
      */
-    void left(ClusterLayout layout, boolean isNews) {
+    void leftRunning(ClusterLayout layout, boolean announce) {
         stopping.countDown();
         String line = "The members are still running: " + nextCommands(layout);
         if (failed) {
             console.err().println(line);
-        } else if (isNews) {
+        } else if (announce) {
             console.out().println(line);
         }
     }
@@ -262,7 +262,7 @@ final class UpReport implements ClusterListener {
      */
     static List<String> examples(List<Endpoint> endpoints) {
         String first = endpoints.getFirst().toString();
-        String where = first.equals(ETCDCTLS_DEFAULT) ? "" : " --endpoints " + first;
+        String where = first.equals(ETCDCTL_DEFAULT_ENDPOINT) ? "" : " --endpoints " + first;
         return List.of(
                 "  ETCDCTL_API=3 etcdctl" + where + " put foo \"Hello foo\"",
                 "  curl "
@@ -297,7 +297,7 @@ final class UpReport implements ClusterListener {
             case ProcessState.Starting s -> "starting, PID " + s.pid();
             case ProcessState.Up r -> "running, " + role(member) + ", PID " + r.pid();
             case ProcessState.Paused p -> "paused, PID " + p.pid();
-            case ProcessState.Failed f -> "failed" + EventWords.withStatus(f.exitCode());
+            case ProcessState.Failed f -> "failed" + EventText.withStatus(f.exitCode());
         };
     }
 

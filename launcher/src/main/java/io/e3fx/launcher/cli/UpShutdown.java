@@ -15,19 +15,19 @@ final class UpShutdown {
         STARTING,
         SERVING,
         /** The command has returned or failed, and has set its own exit status. */
-        OVER
+        FINISHED
     }
 
     private final UpReport report;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.STARTING);
-    private volatile boolean underWay;
+    private volatile boolean inProgress;
 
     UpShutdown(UpReport report) {
         this.report = report;
     }
 
     /** Registers a shutdown hook that closes the cluster. */
-    void closes(LocalCluster cluster) {
+    void closeOnExit(LocalCluster cluster) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(cluster)));
     }
 
@@ -37,23 +37,23 @@ final class UpShutdown {
     }
 
     /** Records that the command has finished with its own exit status. */
-    void over() {
-        stage.set(Stage.OVER);
+    void finished() {
+        stage.set(Stage.FINISHED);
     }
 
     /** Returns whether shutdown has begun, in which case failures are expected. */
-    boolean isUnderWay() {
-        return underWay;
+    boolean isInProgress() {
+        return inProgress;
     }
 
     private void close(LocalCluster cluster) {
         Stage reached = stage.get();
-        underWay = true;
-        if (cluster.isKeptRunning()) {
+        inProgress = true;
+        if (cluster.isDetached()) {
             cluster.close();
-            report.left(cluster.layout(), reached != Stage.OVER);
+            report.leftRunning(cluster.layout(), reached != Stage.FINISHED);
         } else {
-            report.stopping(reached != Stage.OVER);
+            report.stopping(reached != Stage.FINISHED);
             cluster.close();
             report.stopped();
         }

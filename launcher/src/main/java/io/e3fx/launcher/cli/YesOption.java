@@ -20,7 +20,7 @@ final class YesOption {
      *
      * @throws CommandFailure if the user declines, there is no terminal, or the cluster is running
      */
-    void confirmWipe(CommandContext place, KnownCluster known) throws CommandFailure, IOException {
+    void confirmWipe(CommandContext context, KnownCluster known) throws CommandFailure, IOException {
         if (isRunning(known)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -28,7 +28,7 @@ final class YesOption {
                             + "' before deleting its data");
         }
         confirm(
-                place,
+                context,
                 "the data of cluster '" + known.name() + "' (" + Sizes.text(known.sizeBytes()) + " in " + known.folder()
                         + ")");
     }
@@ -38,16 +38,16 @@ final class YesOption {
      *
      * @throws CommandFailure if the user declines or there is no terminal
      */
-    void confirm(CommandContext place, String what) throws CommandFailure, IOException {
+    void confirm(CommandContext context, String what) throws CommandFailure, IOException {
         if (given) {
             return;
         }
-        if (!place.console().isTerminal()) {
+        if (!context.console().isTerminal()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "this deletes " + what + ": pass --yes to confirm, because there is no terminal for a prompt");
         }
-        if (!place.console().confirm("Delete " + what + "?")) {
+        if (!context.console().confirm("Delete " + what + "?")) {
             throw new CommandFailure(ExitCode.FAILED, "cancelled, nothing was deleted");
         }
     }
@@ -55,10 +55,10 @@ final class YesOption {
     /** A cluster that is shutting down counts as stopped, because the command later waits for its members to exit. */
     private static boolean isRunning(KnownCluster known) {
         try {
-            ClusterStatus seen = known.look();
-            return switch (seen.keeping()) {
+            ClusterStatus status = known.readStatus();
+            return switch (status.ownership()) {
                 case OWNED -> true;
-                case DETACHED -> seen.isRunning();
+                case DETACHED -> status.isRunning();
                 case NONE -> false;
             };
         } catch (ClusterException _) {

@@ -16,14 +16,14 @@ public sealed interface ClusterEvent {
     }
 
     /** A member was assigned its ports, which may differ from the requested ones. */
-    record PortsChosen(String member, MemberPorts ports) implements ClusterEvent {}
+    record PortsAssigned(String member, MemberPorts ports) implements ClusterEvent {}
 
     /**
      * A port was in use, so the member uses another one.
      *
      * @param holder the program that uses the requested port, if known
      */
-    record PortShifted(String member, PortUse use, int wantedPort, int chosenPort, Optional<String> holder)
+    record PortShifted(String member, PortUse use, int wantedPort, int assignedPort, Optional<String> holder)
             implements ClusterEvent {}
 
     /**
@@ -33,9 +33,9 @@ public sealed interface ClusterEvent {
      * @param cluster the name of the cluster that owns that port
      * @param clientPorts the ports that the new cluster or the joining member uses instead
      */
-    record PortsOfOther(int wantedPort, String cluster, List<Integer> clientPorts) implements ClusterEvent {
+    record PortsOwnedByOtherCluster(int wantedPort, String cluster, List<Integer> clientPorts) implements ClusterEvent {
 
-        public PortsOfOther {
+        public PortsOwnedByOtherCluster {
             clientPorts = List.copyOf(clientPorts);
         }
     }
@@ -62,10 +62,10 @@ public sealed interface ClusterEvent {
     record Resumed(String member) implements ClusterEvent {}
 
     /** All traffic between a member and its peers is dropped until the fault expires or is healed. */
-    record Isolated(String member, Duration lasting) implements ClusterEvent {}
+    record Isolated(String member, Duration duration) implements ClusterEvent {}
 
     /** All traffic between a member and its peers is delayed until the fault expires or is healed. */
-    record Slowed(String member, Duration by, Duration lasting) implements ClusterEvent {}
+    record Slowed(String member, Duration by, Duration duration) implements ClusterEvent {}
 
     /** A member's injected faults were cleared. */
     record Healed(String member) implements ClusterEvent {}
@@ -90,7 +90,7 @@ public sealed interface ClusterEvent {
     record Stopped(String member) implements ClusterEvent {}
 
     /**
-     * A process ended without being asked, or by {@link Order.Kill}, or could not be started.
+     * A process ended without being asked, or by {@link ClusterCommand.Kill}, or could not be started.
      *
      * @param member the member's name
      * @param exitCode its exit status; absent when another owner has started it

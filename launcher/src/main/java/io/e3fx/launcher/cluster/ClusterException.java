@@ -12,31 +12,31 @@ public sealed class ClusterException extends Exception permits ClusterInUseExcep
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Optional<Refusal> refusal;
+    private final transient Optional<ClusterRejection> rejection;
 
     ClusterException(String message) {
         super(message);
-        refusal = Optional.empty();
+        rejection = Optional.empty();
     }
 
     ClusterException(String message, Throwable cause) {
         super(message, cause);
-        refusal = Optional.empty();
+        rejection = Optional.empty();
     }
 
-    ClusterException(Refusal refusal) {
-        super(refusal.sentence());
-        this.refusal = Optional.of(refusal);
+    ClusterException(ClusterRejection rejection) {
+        super(rejection.message());
+        this.rejection = Optional.of(rejection);
     }
 
-    ClusterException(Refusal refusal, Throwable cause) {
-        super(refusal.sentence(), cause);
-        this.refusal = Optional.of(refusal);
+    ClusterException(ClusterRejection rejection, Throwable cause) {
+        super(rejection.message(), cause);
+        this.rejection = Optional.of(rejection);
     }
 
     /** Returns the structured reason, for callers that supply their own text. Rare failures have only a message. */
-    public Optional<Refusal> refusal() {
-        return refusal;
+    public Optional<ClusterRejection> rejection() {
+        return rejection;
     }
 
     /** Describes an I/O error for the user, adding the cause if the exception's message is only a path. */

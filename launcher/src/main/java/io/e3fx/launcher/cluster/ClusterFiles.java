@@ -30,9 +30,9 @@ final class ClusterFiles {
     private final Path state;
     private final Path copy;
     private final Path processes;
-    private final Path stay;
+    private final Path detachedMarker;
     private final Path owner;
-    private final Path orders;
+    private final Path commandPortFile;
     private final Path lock;
     private final Path initialSnapshot;
 
@@ -41,9 +41,9 @@ final class ClusterFiles {
         this.state = folder.resolve("cluster.json");
         this.copy = folder.resolve("cluster.json.copy");
         this.processes = folder.resolve("processes.json");
-        this.stay = folder.resolve("stay");
+        this.detachedMarker = folder.resolve("stay");
         this.owner = folder.resolve("owner");
-        this.orders = folder.resolve("orders");
+        this.commandPortFile = folder.resolve("orders");
         this.lock = folder.resolve("lock");
         this.initialSnapshot = folder.resolve("initial.snap");
     }
@@ -61,16 +61,16 @@ final class ClusterFiles {
         return lock;
     }
 
-    Path stay() {
-        return stay;
+    Path detachedMarker() {
+        return detachedMarker;
     }
 
     Path initialSnapshot() {
         return initialSnapshot;
     }
 
-    Path orders() {
-        return orders;
+    Path commandPortFile() {
+        return commandPortFile;
     }
 
     /** Returns whether the cluster record exists, even if it is corrupt. */
@@ -79,7 +79,7 @@ final class ClusterFiles {
     }
 
     /** Returns the paths of both copies of the cluster record. */
-    Set<Path> founding() {
+    Set<Path> recordFiles() {
         return Set.of(state, copy);
     }
 
@@ -132,16 +132,16 @@ final class ClusterFiles {
     }
 
     /** Returns whether the cluster is detached, so that the members outlive their owner. */
-    boolean isMarkedToStay() {
-        return Files.exists(stay);
+    boolean isDetached() {
+        return Files.exists(detachedMarker);
     }
 
-    void markToStay() throws IOException {
-        AtomicFile.write(stay, "While this file exists, the members keep running after their owner process exits.\n");
+    void markDetached() throws IOException {
+        AtomicFile.write(detachedMarker, "While this file exists, the members keep running after their owner process exits.\n");
     }
 
-    void unmarkToStay() throws IOException {
-        Files.deleteIfExists(stay);
+    void clearDetached() throws IOException {
+        Files.deleteIfExists(detachedMarker);
     }
 
     /** Records this process as the owner, for other processes that find the cluster locked. */
@@ -175,11 +175,11 @@ final class ClusterFiles {
             if (lines.size() >= 2) {
                 List<Endpoint> endpoints = Endpoint.parseList(lines.get(1));
                 return new ClusterInUseException(
-                        Refusal.of(Refusal.Reason.IN_USE, lines.getFirst(), lines.get(1)), endpoints);
+                        ClusterRejection.of(ClusterRejection.Reason.IN_USE, lines.getFirst(), lines.get(1)), endpoints);
             }
         } catch (IOException | IllegalArgumentException _) {
             // An owner that has just started has not written the file yet.
         }
-        return new ClusterInUseException(Refusal.of(Refusal.Reason.BEING_STARTED), List.of());
+        return new ClusterInUseException(ClusterRejection.of(ClusterRejection.Reason.BEING_STARTED), List.of());
     }
 }

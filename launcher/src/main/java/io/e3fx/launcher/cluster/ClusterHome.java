@@ -35,9 +35,9 @@ public record ClusterHome(Path root) {
      * @param osName the {@code os.name} system property
      */
     public static ClusterHome of(Map<String, String> environment, String osName, Path userHome) {
-        Optional<Path> chosen = variable(environment, "E3FX_HOME");
-        if (chosen.isPresent()) {
-            return new ClusterHome(chosen.get());
+        Optional<Path> configured = variable(environment, "E3FX_HOME");
+        if (configured.isPresent()) {
+            return new ClusterHome(configured.get());
         }
         String os = osName.toLowerCase(Locale.ROOT);
         if (os.contains("mac")) {

@@ -10,8 +10,8 @@ public final class ClusterInUseException extends ClusterException {
 
     private final transient List<Endpoint> endpoints;
 
-    ClusterInUseException(Refusal refusal, List<Endpoint> endpoints) {
-        super(refusal);
+    ClusterInUseException(ClusterRejection rejection, List<Endpoint> endpoints) {
+        super(rejection);
         this.endpoints = List.copyOf(endpoints);
     }
 

@@ -50,12 +50,12 @@ record ClusterOpening(
     /**
      * Takes ownership of the cluster, creating its directory if necessary, and assigns the ports of all members.
      *
-     * @param wish the settings for a new cluster; an existing cluster must be compatible with them
+     * @param spec the settings for a new cluster; an existing cluster must be compatible with them
      * @throws ClusterInUseException if the cluster already has an owner
      * @throws ClusterException if a port or the directory cannot be used
      */
-    static ClusterOpening of(Path folder, ClusterSpec wish) throws ClusterException, InterruptedException {
-        return locked(folder, (files, lock) -> settle(folder, files, lock, wish));
+    static ClusterOpening of(Path folder, ClusterSpec spec) throws ClusterException, InterruptedException {
+        return locked(folder, (files, lock) -> initialize(folder, files, lock, spec));
     }
 
     /**
@@ -66,27 +66,27 @@ record ClusterOpening(
      */
     static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
         return locked(folder, (files, lock) -> {
-            ClusterRecord remembered =
+            ClusterRecord stored =
                     files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
-            return again(files, lock, remembered, starting);
+            return reopen(files, lock, stored, starting);
         });
     }
 
     /** The initialization that a new owner performs after acquiring the lock. */
     @FunctionalInterface
-    private interface Settlement {
-        ClusterOpening settle(ClusterFiles files, FileChannel lock)
+    private interface Initializer {
+        ClusterOpening initialize(ClusterFiles files, FileChannel lock)
                 throws IOException, ClusterException, InterruptedException;
     }
 
-    private static ClusterOpening locked(Path folder, Settlement settlement)
+    private static ClusterOpening locked(Path folder, Initializer initializer)
             throws ClusterException, InterruptedException {
         ClusterFiles files = new ClusterFiles(folder);
         Optional<FileChannel> held = Optional.empty();
         try {
             FileChannel lock = lock(files);
             held = Optional.of(lock);
-            ClusterOpening opening = settlement.settle(files, lock);
+            ClusterOpening opening = initializer.initialize(files, lock);
             held = Optional.empty();
             return opening;
         } catch (IOException e) {
@@ -101,81 +101,81 @@ record ClusterOpening(
         closeQuietly(lock);
     }
 
-    private static ClusterOpening settle(Path folder, ClusterFiles files, FileChannel lock, ClusterSpec wish)
+    private static ClusterOpening initialize(Path folder, ClusterFiles files, FileChannel lock, ClusterSpec spec)
             throws IOException, ClusterException, InterruptedException {
-        Optional<ClusterRecord> remembered = files.record();
-        if (remembered.isPresent() && (hasData(folder, remembered.get()) || Files.exists(files.initialSnapshot()))) {
-            refuseOther(remembered.get(), wish);
+        Optional<ClusterRecord> stored = files.record();
+        if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
+            requireCompatible(stored.get(), spec);
             ClusterRecord cluster =
-                    remembered.get().with(remembered.get().settings().changedBy(wish));
-            if (!cluster.equals(remembered.get())) {
+                    stored.get().with(stored.get().settings().changedBy(spec));
+            if (!cluster.equals(stored.get())) {
                 files.save(cluster);
             }
-            return again(files, lock, cluster, cluster.ports().keySet());
+            return reopen(files, lock, cluster, cluster.ports().keySet());
         }
-        ClusterRecord wanted = wish.founding(remembered);
-        ClusterSettings settings = remembered
+        ClusterRecord wanted = spec.initialRecord(stored);
+        ClusterSettings settings = stored
                 .map(ClusterRecord::settings)
                 .orElse(ClusterSettings.NONE)
-                .changedBy(wish);
-        if (wish.from().isPresent()) {
+                .changedBy(spec);
+        if (spec.from().isPresent()) {
             settings = settings.withMemory(
-                    wish.from().get().check(settings.memory(), wanted.members().size()));
+                    spec.from().get().check(settings.memory(), wanted.members().size()));
         }
         // No other process may choose ports until these are recorded.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
-            PortPlan plan = PortPlan.founding(wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
-            ClusterRecord cluster = plan.applyTo(wanted).with(settings.founding());
+            PortPlan plan = PortPlan.bootstrapping(wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
+            ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
             Files.deleteIfExists(files.initialSnapshot());
-            if (wish.from().isPresent()) {
-                wish.from().get().copyTo(files.initialSnapshot());
+            if (spec.from().isPresent()) {
+                spec.from().get().copyTo(files.initialSnapshot());
             }
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), Map.of());
         }
     }
 
-    private static ClusterOpening again(
-            ClusterFiles files, FileChannel lock, ClusterRecord remembered, Set<String> starting)
+    private static ClusterOpening reopen(
+            ClusterFiles files, FileChannel lock, ClusterRecord stored, Set<String> starting)
             throws IOException, ClusterException, InterruptedException {
-        Map<String, ProcessHandle> found = find(remembered, files.runs());
-        if (!files.isMarkedToStay()) {
-            awaitEnd(found.values());
+        Map<String, ProcessHandle> found = find(stored, files.runs());
+        if (!files.isDetached()) {
+            awaitExit(found.values());
             found = Map.of();
         }
-        Set<String> looked = new LinkedHashSet<>(starting);
-        looked.retainAll(remembered.ports().keySet());
-        looked.removeAll(found.keySet());
+        Set<String> toCheck = new LinkedHashSet<>(starting);
+        toCheck.retainAll(stored.ports().keySet());
+        toCheck.removeAll(found.keySet());
         if (files.hasOwner()) {
-            awaitPorts(remembered, looked);
+            awaitPorts(stored, toCheck);
         }
-        if (looked.stream().map(remembered::entry).noneMatch(ClusterRecord.Entry::isDisplaced)
-                && !PortPlan.isAnyBusy(remembered.ports(), looked, PortProbe.ofLoopback())) {
-            return new ClusterOpening(files, lock, remembered, List.of(), found);
+        if (toCheck.stream().map(stored::entry).noneMatch(ClusterRecord.Entry::isDisplaced)
+                && !PortPlan.isAnyBusy(stored.ports(), toCheck, PortProbe.ofLoopback())) {
+            return new ClusterOpening(files, lock, stored, List.of(), found);
         }
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
             PortPlan plan = PortPlan.restarting(
-                    remembered, looked, ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.ofLoopback());
-            ClusterRecord cluster = plan.applyTo(remembered);
+                    stored, toCheck, ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.ofLoopback());
+            ClusterRecord cluster = plan.applyTo(stored);
             // Record the ports while holding the lock, so that other commands see them as taken.
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), found);
         }
     }
 
-    private static void refuseOther(ClusterRecord remembered, ClusterSpec wish) throws ClusterException {
-        if (wish.from().isPresent()) {
+    private static void requireCompatible(ClusterRecord stored, ClusterSpec spec) throws ClusterException {
+        if (spec.from().isPresent()) {
             throw new ClusterException(
                     "this cluster already exists: restore the file under another name, or recreate this"
                             + " cluster with --fresh, which deletes its data");
         }
-        int members = remembered.members().size();
-        if (wish.members().isPresent() && wish.members().getAsInt() != members) {
+        int members = stored.members().size();
+        if (spec.members().isPresent() && spec.members().getAsInt() != members) {
             throw new ClusterException("this cluster already exists with " + members
                     + (members == 1 ? " member" : " members")
                     + ": start it without a member count, or recreate it with --fresh, which deletes its data");
         }
-        if (!wish.isWhereWished(remembered)) {
+        if (!spec.matchesBasePort(stored)) {
             throw new ClusterException(
                     "this cluster already exists with different ports: start it without a base port, or"
                             + " recreate it with --fresh, which deletes its data");
@@ -187,22 +187,22 @@ record ClusterOpening(
      *
      * @throws ClusterException if detached members are running
      */
-    static void refuseRunning(ClusterFiles files, String name) throws ClusterException, InterruptedException {
+    static void requireStopped(ClusterFiles files, String name) throws ClusterException, InterruptedException {
         List<ProcessHandle> running = files.runningProcesses();
-        if (files.isMarkedToStay() && !running.isEmpty()) {
+        if (files.isDetached() && !running.isEmpty()) {
             throw new ClusterException("cluster '" + name + "' is running: stop it with 'e3fx down " + name + "'");
         }
-        awaitEnd(running);
+        awaitExit(running);
     }
 
     static ClusterException unusable(Path folder, IOException e) {
-        String remedy = DiskSpaceWait.namesFullDisk(ClusterException.reason(e)) ? "; free disk space and try again" : "";
-        return new ClusterException(Refusal.of(Refusal.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
+        String remedy = DiskSpaceWait.mentionsFullDisk(ClusterException.reason(e)) ? "; free disk space and try again" : "";
+        return new ClusterException(ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
     }
 
-    private static Map<String, ProcessHandle> find(ClusterRecord remembered, ProcessTable runs) {
+    private static Map<String, ProcessHandle> find(ClusterRecord stored, ProcessTable runs) {
         Map<String, ProcessHandle> found = new LinkedHashMap<>();
-        for (ClusterRecord.Entry member : remembered.members()) {
+        for (ClusterRecord.Entry member : stored.members()) {
             runs.run(member.name())
                     .flatMap(run -> run.process().find())
                     .ifPresent(process -> found.put(member.name(), process));
@@ -211,7 +211,7 @@ record ClusterOpening(
     }
 
     /** Waits for orphaned members to exit. Kills those that are paused or miss the deadline. */
-    static void awaitEnd(Iterable<ProcessHandle> orphans) throws InterruptedException {
+    static void awaitExit(Iterable<ProcessHandle> orphans) throws InterruptedException {
         long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
         for (ProcessHandle orphan : orphans) {
             if (Signals.isPaused(orphan.pid())) {

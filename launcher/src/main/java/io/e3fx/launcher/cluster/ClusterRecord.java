@@ -25,10 +25,10 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
     /**
      * The persistent configuration of a member.
      *
-     * @param ownClientPort the preferred client port, which the member uses whenever it is free
+     * @param preferredClientPort the preferred client port, which the member uses whenever it is free
      * @param unfinished the membership change in progress for this member, if any
      */
-    record Entry(String name, MemberPorts ports, int ownClientPort, Origin origin, Optional<Unfinished> unfinished) {
+    record Entry(String name, MemberPorts ports, int preferredClientPort, Origin origin, Optional<Unfinished> unfinished) {
 
         Entry {
             // The name is used in file names.
@@ -47,28 +47,28 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
         }
 
         /** Returns a copy with the given change in progress. */
-        Entry beginning(Unfinished change) {
-            return new Entry(name, ports, ownClientPort, origin, Optional.of(change));
+        Entry withChange(Unfinished change) {
+            return new Entry(name, ports, preferredClientPort, origin, Optional.of(change));
         }
 
         /** Returns a copy with no change in progress. */
-        Entry settled() {
-            return new Entry(name, ports, ownClientPort, origin, Optional.empty());
+        Entry withoutChange() {
+            return new Entry(name, ports, preferredClientPort, origin, Optional.empty());
         }
 
         /** Returns the entry of a new member, with the same name and ports, that has yet to join. */
         Entry joining() {
-            return new Entry(name, ports, ownClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
+            return new Entry(name, ports, preferredClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
         }
 
         /** Returns whether the member's preferred client port was in use when it started. */
         boolean isDisplaced() {
-            return ownClientPort != ports.clientPort();
+            return preferredClientPort != ports.clientPort();
         }
 
         /** Returns a copy with new ports. A client port that was in use remains the preferred one. */
         Entry on(MemberPorts next, OptionalInt busy) {
-            int own = isDisplaced() ? ownClientPort : busy.orElse(next.clientPort());
+            int own = isDisplaced() ? preferredClientPort : busy.orElse(next.clientPort());
             return new Entry(name, next, own, origin, unfinished);
         }
     }
@@ -111,13 +111,13 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
     }
 
     /** Returns the record of a new cluster with the given initial members. */
-    static ClusterRecord founding(Map<String, MemberPorts> ports) {
-        return founding(ports, OptionalInt.empty());
+    static ClusterRecord bootstrap(Map<String, MemberPorts> ports) {
+        return bootstrap(ports, OptionalInt.empty());
     }
 
-    static ClusterRecord founding(Map<String, MemberPorts> ports, OptionalInt basePort) {
+    static ClusterRecord bootstrap(Map<String, MemberPorts> ports, OptionalInt basePort) {
         List<Entry> members = new ArrayList<>();
-        ports.forEach((name, chosen) -> members.add(new Entry(name, chosen, Origin.FOUNDER)));
+        ports.forEach((name, assigned) -> members.add(new Entry(name, assigned, Origin.FOUNDER)));
         return new ClusterRecord(members, basePort);
     }
 
@@ -129,11 +129,11 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
     }
 
     /** Returns each member's preferred client port and its peer port, by name. */
-    SequencedMap<String, MemberPorts> ownPorts() {
+    SequencedMap<String, MemberPorts> preferredPorts() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         members.forEach(member -> ports.put(
                 member.name(),
-                new MemberPorts(member.ownClientPort(), member.ports().peerPort())));
+                new MemberPorts(member.preferredClientPort(), member.ports().peerPort())));
         return ports;
     }
 
@@ -179,11 +179,11 @@ record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings 
 
     /** Returns the first unused name of etcd1, etcd2, and so on. */
     String nextName() {
-        int place = 0;
-        while (has(ClusterSpec.memberName(place))) {
-            place++;
+        int index = 0;
+        while (has(ClusterSpec.memberName(index))) {
+            index++;
         }
-        return ClusterSpec.memberName(place);
+        return ClusterSpec.memberName(index);
     }
 
     boolean has(String name) {

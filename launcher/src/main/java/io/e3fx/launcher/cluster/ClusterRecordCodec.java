@@ -33,7 +33,7 @@ final class ClusterRecordCodec {
         JsonObject json = JsonObject.EMPTY
                 .with("name", member.name())
                 .with("clientPort", member.ports().clientPort())
-                .with("ownClientPort", member.isDisplaced() ? member.ownClientPort() : JsonObject.NULL)
+                .with("ownClientPort", member.isDisplaced() ? member.preferredClientPort() : JsonObject.NULL)
                 .with("peerPort", member.ports().peerPort())
                 .with("origin", member.origin())
                 .withoutNulls();
@@ -82,7 +82,7 @@ final class ClusterRecordCodec {
         return new ClusterRecord.Entry(
                 json.text("name"),
                 ports,
-                json.get("ownClientPort", Integer.class).orElseGet(() -> ClusterSpec.ownClientPort(ports)),
+                json.get("ownClientPort", Integer.class).orElseGet(() -> ClusterSpec.preferredClientPort(ports)),
                 Origin.valueOf(
                         json.get("origin", String.class).orElse("founder").toUpperCase(Locale.ROOT)),
                 unfinished);

@@ -22,7 +22,7 @@ public record ClusterSettings(Optional<String> token, Optional<String> hostWhite
     private static final int TOKEN_BYTES = 8;
 
     /** Returns a copy with a random token, for a new cluster. */
-    ClusterSettings founding() {
+    ClusterSettings withNewToken() {
         byte[] random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
         return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory);

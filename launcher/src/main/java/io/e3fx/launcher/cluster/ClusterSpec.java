@@ -28,13 +28,13 @@ public record ClusterSpec(
         Optional<SavedCluster> from) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
-    private static final int USUAL_SIZE = 3;
+    private static final int DEFAULT_SIZE = 3;
     private static final int STEP = 10;
     private static final int MAX_PORT = 65_535;
     private static final int MIN_PORT = 1024;
 
     /** The ports of etcd's examples, continued in steps of 10,000. The seventh wraps around to stay a valid port. */
-    private static final List<Integer> USUAL_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
+    private static final List<Integer> DEFAULT_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
 
     /** Opens an existing cluster unchanged, or creates three members on the default ports. */
     public static final ClusterSpec ANY = new ClusterSpec(OptionalInt.empty(), OptionalInt.empty());
@@ -50,9 +50,9 @@ public record ClusterSpec(
         }
         if (basePort.isPresent()) {
             // An existing cluster may be smaller than a new one.
-            int room = mostBasePort(members.orElse(1));
-            if (basePort.getAsInt() < MIN_PORT || basePort.getAsInt() > room) {
-                throw new IllegalArgumentException(noRoom(members.orElse(USUAL_SIZE), basePort.getAsInt()));
+            int highestPort = maxBasePort(members.orElse(1));
+            if (basePort.getAsInt() < MIN_PORT || basePort.getAsInt() > highestPort) {
+                throw new IllegalArgumentException(basePortError(members.orElse(DEFAULT_SIZE), basePort.getAsInt()));
             }
         }
     }
@@ -77,49 +77,49 @@ public record ClusterSpec(
      */
     public void checkSnapshot() throws ClusterException, InterruptedException {
         if (from.isPresent()) {
-            var _ = from.get().check(memory, members.orElse(USUAL_SIZE));
+            var _ = from.get().check(memory, members.orElse(DEFAULT_SIZE));
         }
     }
 
-    private static int mostBasePort(int members) {
+    private static int maxBasePort(int members) {
         return MAX_PORT - (members - 1) * STEP - 1;
     }
 
-    private static String noRoom(int members, int basePort) {
-        return "the base port for " + members + " members must be between " + MIN_PORT + " and " + mostBasePort(members)
+    private static String basePortError(int members, int basePort) {
+        return "the base port for " + members + " members must be between " + MIN_PORT + " and " + maxBasePort(members)
                 + ", not " + basePort;
     }
 
     /**
      * Returns the record for a new cluster, with the requested ports.
      *
-     * @param remembered the record left by an earlier cluster whose data was deleted
+     * @param stored the record left by an earlier cluster whose data was deleted
      * @throws ClusterException if the base port is too high for the number of members
      */
-    ClusterRecord founding(Optional<ClusterRecord> remembered) throws ClusterException {
-        int before = remembered.map(cluster -> cluster.members().size()).orElse(USUAL_SIZE);
+    ClusterRecord initialRecord(Optional<ClusterRecord> stored) throws ClusterException {
+        int before = stored.map(cluster -> cluster.members().size()).orElse(DEFAULT_SIZE);
         int size = members.orElse(before);
         OptionalInt base = basePort.isPresent()
                 ? basePort
-                : remembered.map(ClusterRecord::basePort).orElse(OptionalInt.empty());
-        if (remembered.isPresent() && size == before && isWhereWished(remembered.get())) {
-            return ClusterRecord.founding(remembered.get().ownPorts(), base);
+                : stored.map(ClusterRecord::basePort).orElse(OptionalInt.empty());
+        if (stored.isPresent() && size == before && matchesBasePort(stored.get())) {
+            return ClusterRecord.bootstrap(stored.get().preferredPorts(), base);
         }
-        List<String> names = remembered.isPresent() && size == before
-                ? List.copyOf(remembered.get().ports().sequencedKeySet())
-                : usualNames(size);
-        return ClusterRecord.founding(wantedPorts(names, base), base);
+        List<String> names = stored.isPresent() && size == before
+                ? List.copyOf(stored.get().ports().sequencedKeySet())
+                : defaultNames(size);
+        return ClusterRecord.bootstrap(wantedPorts(names, base), base);
     }
 
     /** Returns whether the cluster has the requested base port, or none was requested. */
-    boolean isWhereWished(ClusterRecord cluster) {
+    boolean matchesBasePort(ClusterRecord cluster) {
         if (basePort.isEmpty() || basePort.equals(cluster.basePort())) {
             return true;
         }
         // Files of earlier versions lack the base port.
         return cluster.basePort().isEmpty()
-                && basePort.getAsInt() <= mostBasePort(cluster.members().size())
-                && peerPorts(row(cluster.ports().sequencedKeySet(), basePort.getAsInt()))
+                && basePort.getAsInt() <= maxBasePort(cluster.members().size())
+                && peerPorts(portSequence(cluster.ports().sequencedKeySet(), basePort.getAsInt()))
                         .equals(peerPorts(cluster.ports()));
     }
 
@@ -130,37 +130,37 @@ public record ClusterSpec(
     private static SequencedMap<String, MemberPorts> wantedPorts(List<String> names, OptionalInt base)
             throws ClusterException {
         if (base.isEmpty()) {
-            return usualPorts(names);
+            return defaultPorts(names);
         }
         int first = base.getAsInt();
-        if (first > mostBasePort(names.size())) {
-            throw new ClusterException(noRoom(names.size(), first));
+        if (first > maxBasePort(names.size())) {
+            throw new ClusterException(basePortError(names.size(), first));
         }
-        return row(names, first);
+        return portSequence(names, first);
     }
 
-    private static SequencedMap<String, MemberPorts> row(SequencedCollection<String> names, int first) {
-        SequencedMap<String, MemberPorts> row = new LinkedHashMap<>();
+    private static SequencedMap<String, MemberPorts> portSequence(SequencedCollection<String> names, int first) {
+        SequencedMap<String, MemberPorts> portSequence = new LinkedHashMap<>();
         int clientPort = first;
         for (String name : names) {
-            row.put(name, new MemberPorts(clientPort, clientPort + 1));
+            portSequence.put(name, new MemberPorts(clientPort, clientPort + 1));
             clientPort += STEP;
         }
-        return row;
+        return portSequence;
     }
 
     /** Returns the default ports of a new three-member cluster, as in etcd's examples. */
-    static SequencedMap<String, MemberPorts> usualPorts() {
-        return usualPorts(usualNames(USUAL_SIZE));
+    static SequencedMap<String, MemberPorts> defaultPorts() {
+        return defaultPorts(defaultNames(DEFAULT_SIZE));
     }
 
-    private static SequencedMap<String, MemberPorts> usualPorts(List<String> names) {
+    private static SequencedMap<String, MemberPorts> defaultPorts(List<String> names) {
         SequencedMap<String, MemberPorts> usual = new LinkedHashMap<>();
-        names.forEach(name -> usual.put(name, usualPorts(usual.size())));
+        names.forEach(name -> usual.put(name, defaultPorts(usual.size())));
         return usual;
     }
 
-    private static List<String> usualNames(int size) {
+    private static List<String> defaultNames(int size) {
         return IntStream.range(0, size).mapToObj(ClusterSpec::memberName).toList();
     }
 
@@ -168,28 +168,28 @@ public record ClusterSpec(
      * Returns the preferred ports of an additional member: the defaults for its name if all other members use theirs,
      * and otherwise the last member's ports plus ten.
      */
-    static MemberPorts wantedBeside(SequencedMap<String, MemberPorts> others, String name) {
-        for (int place = 0; place < USUAL_CLIENT_PORTS.size(); place++) {
-            if (memberName(place).equals(name) && areUsual(others)) {
-                return usualPorts(place);
+    static MemberPorts portsForNewMember(SequencedMap<String, MemberPorts> others, String name) {
+        for (int index = 0; index < DEFAULT_CLIENT_PORTS.size(); index++) {
+            if (memberName(index).equals(name) && useDefaultPorts(others)) {
+                return defaultPorts(index);
             }
         }
         MemberPorts last = others.lastEntry().getValue();
         int clientPort = last.clientPort() + STEP;
         int peerPort = last.peerPort() + STEP;
-        return Math.max(clientPort, peerPort) <= MAX_PORT ? new MemberPorts(clientPort, peerPort) : usualPorts(0);
+        return Math.max(clientPort, peerPort) <= MAX_PORT ? new MemberPorts(clientPort, peerPort) : defaultPorts(0);
     }
 
-    private static boolean areUsual(SequencedMap<String, MemberPorts> members) {
-        List<String> names = usualNames(USUAL_CLIENT_PORTS.size());
+    private static boolean useDefaultPorts(SequencedMap<String, MemberPorts> members) {
+        List<String> names = defaultNames(DEFAULT_CLIENT_PORTS.size());
         return members.entrySet().stream()
                 .allMatch(member -> names.contains(member.getKey())
-                        && usualPorts(names.indexOf(member.getKey())).peerPort()
+                        && defaultPorts(names.indexOf(member.getKey())).peerPort()
                                 == member.getValue().peerPort());
     }
 
-    private static MemberPorts usualPorts(int place) {
-        int clientPort = USUAL_CLIENT_PORTS.get(place);
+    private static MemberPorts defaultPorts(int index) {
+        int clientPort = DEFAULT_CLIENT_PORTS.get(index);
         return new MemberPorts(clientPort, clientPort + 1);
     }
 
@@ -197,14 +197,14 @@ public record ClusterSpec(
      * Infers the preferred client port for a record of an older version, which lacks it. Busy ports were shifted by
      * multiples of ten, so a default peer port identifies the original client port.
      */
-    static int ownClientPort(MemberPorts ports) {
+    static int preferredClientPort(MemberPorts ports) {
         int usual = ports.peerPort() - 1;
         boolean isShifted = (ports.clientPort() - usual) % STEP == 0;
-        return isShifted && USUAL_CLIENT_PORTS.contains(usual) ? usual : ports.clientPort();
+        return isShifted && DEFAULT_CLIENT_PORTS.contains(usual) ? usual : ports.clientPort();
     }
 
     /** Returns the default name of the member at the given zero-based index. */
-    static String memberName(int place) {
-        return "etcd" + (place + 1);
+    static String memberName(int index) {
+        return "etcd" + (index + 1);
     }
 }

@@ -10,10 +10,10 @@ import java.util.OptionalLong;
  * @param ownerPid the PID of the owner process, if known
  * @param members in the order in which they were added
  */
-public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong ownerPid, List<Sighted> members) {
+public record ClusterStatus(ClusterLayout layout, Ownership ownership, OptionalLong ownerPid, List<ObservedMember> members) {
 
     /** Whether a cluster has an owner process, which determines the lifetime of its members. */
-    public enum Keeping {
+    public enum Ownership {
         /** A process owns the cluster and stops the members when it exits. */
         OWNED,
         /** There is no owner, and the members keep running without one. */
@@ -23,7 +23,7 @@ public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong 
     }
 
     /** A member's layout and the state of its process. */
-    public record Sighted(MemberLayout member, ProcessState state) {}
+    public record ObservedMember(MemberLayout member, ProcessState state) {}
 
     public ClusterStatus {
         members = List.copyOf(members);
@@ -37,14 +37,14 @@ public record ClusterStatus(ClusterLayout layout, Keeping keeping, OptionalLong 
     /** Counts the members that are running and not paused. */
     public Quorum quorum() {
         long awake = members.stream()
-                .filter(seen -> seen.state() instanceof ProcessState.Up)
+                .filter(observed -> observed.state() instanceof ProcessState.Up)
                 .count();
         return new Quorum(members.size(), (int) awake);
     }
 
-    public Optional<Sighted> member(String name) {
+    public Optional<ObservedMember> member(String name) {
         return members.stream()
-                .filter(seen -> seen.member().name().equals(name))
+                .filter(observed -> observed.member().name().equals(name))
                 .findFirst();
     }
 }

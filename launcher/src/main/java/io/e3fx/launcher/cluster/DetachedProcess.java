@@ -14,7 +14,7 @@ final class DetachedProcess {
     private DetachedProcess() {}
 
     /** Returns a command prefix that executes the command under the same PID. Empty on Windows. */
-    static List<String> awayFrom() {
+    static List<String> commandPrefix() {
         return Stream.of(List.of("/usr/bin/setsid"), IGNORING_SIGNALS)
                 .filter(words -> Files.isExecutable(Path.of(words.getFirst())))
                 .findFirst()

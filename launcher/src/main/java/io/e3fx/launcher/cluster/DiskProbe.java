@@ -16,18 +16,18 @@ final class DiskProbe {
     private static final int WRITE_BYTES = 4096;
 
     /** Limits the duration of the probe; a few writes are enough to detect a slow disk. */
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(3);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(3);
 
     private DiskProbe() {}
 
     /** Returns the median latency of several synced writes to a temporary file in the directory. */
-    static Duration medianOfForcedWrites(Path folder) throws IOException {
+    static Duration medianSyncLatency(Path folder) throws IOException {
         Path file = Files.createTempFile(folder, ".disk-", ".tmp");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             long begin = System.nanoTime();
             long[] nanos = new long[WRITES];
             int count = 0;
-            while (count < WRITES && System.nanoTime() - begin < LONG_ENOUGH.toNanos()) {
+            while (count < WRITES && System.nanoTime() - begin < MAX_DURATION.toNanos()) {
                 long before = System.nanoTime();
                 channel.write(ByteBuffer.allocate(WRITE_BYTES));
                 channel.force(false);

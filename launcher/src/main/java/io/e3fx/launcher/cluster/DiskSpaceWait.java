@@ -39,9 +39,9 @@ final class DiskSpaceWait {
      * @param nextNanos the earliest time of the restart, as a {@link System#nanoTime} value
      * @param pause the delay to use after the next failure
      */
-    private record Try(boolean isWaiting, long nextNanos, Duration pause) {}
+    private record Restart(boolean isWaiting, long nextNanos, Duration pause) {}
 
-    private final Map<String, Try> tries = new HashMap<>();
+    private final Map<String, Restart> restarts = new HashMap<>();
 
     /**
      * Updates the schedule after an event.
@@ -49,22 +49,22 @@ final class DiskSpaceWait {
      * @param usableBytes the free disk space at the time of the event
      * @return whether the event left a member waiting for space
      */
-    synchronized boolean note(ClusterEvent event, long usableBytes, long nowNanos) {
+    synchronized boolean onEvent(ClusterEvent event, long usableBytes, long nowNanos) {
         switch (event) {
             case ClusterEvent.Died died
-            when isOfFullDisk(died, usableBytes) -> {
-                Try last = tries.get(died.member());
+            when isCausedByFullDisk(died, usableBytes) -> {
+                Restart last = restarts.get(died.member());
                 Duration pause = last == null ? FIRST_PAUSE : last.pause();
-                tries.put(died.member(), new Try(true, nowNanos + pause.toNanos(), longer(pause)));
+                restarts.put(died.member(), new Restart(true, nowNanos + pause.toNanos(), longer(pause)));
                 return true;
             }
             // A manual stop, removal or start cancels the automatic restart.
-            case ClusterEvent.Stopped stopped -> tries.remove(stopped.member());
-            case ClusterEvent.Removed removed -> tries.remove(removed.member());
-            case ClusterEvent.Wiped wiped -> tries.remove(wiped.member());
+            case ClusterEvent.Stopped stopped -> restarts.remove(stopped.member());
+            case ClusterEvent.Removed removed -> restarts.remove(removed.member());
+            case ClusterEvent.Wiped wiped -> restarts.remove(wiped.member());
             case ClusterEvent.ProcessStarted started -> {
                 if (isWaiting(started.member())) {
-                    tries.remove(started.member());
+                    restarts.remove(started.member());
                 }
             }
             default -> {}
@@ -76,28 +76,28 @@ final class DiskSpaceWait {
     synchronized List<String> due(long usableBytes, long nowNanos) {
         List<String> due = new ArrayList<>();
         if (usableBytes > ENOUGH_BYTES) {
-            tries.replaceAll((member, one) -> {
+            restarts.replaceAll((member, one) -> {
                 boolean isDue = one.isWaiting() && nowNanos - one.nextNanos() >= 0;
                 if (isDue) {
                     due.add(member);
                 }
-                return isDue ? new Try(false, one.nextNanos(), one.pause()) : one;
+                return isDue ? new Restart(false, one.nextNanos(), one.pause()) : one;
             });
         }
         return due;
     }
 
     private boolean isWaiting(String member) {
-        Try one = tries.get(member);
+        Restart one = restarts.get(member);
         return one != null && one.isWaiting();
     }
 
-    private static boolean isOfFullDisk(ClusterEvent.Died died, long usableBytes) {
+    private static boolean isCausedByFullDisk(ClusterEvent.Died died, long usableBytes) {
         return !died.exitCode().equals(KILLED)
-                && (usableBytes <= ENOUGH_BYTES || died.lastLogLines().stream().anyMatch(DiskSpaceWait::namesFullDisk));
+                && (usableBytes <= ENOUGH_BYTES || died.lastLogLines().stream().anyMatch(DiskSpaceWait::mentionsFullDisk));
     }
 
-    static boolean namesFullDisk(String message) {
+    static boolean mentionsFullDisk(String message) {
         return DISK_FULL.stream().anyMatch(message::contains);
     }
 

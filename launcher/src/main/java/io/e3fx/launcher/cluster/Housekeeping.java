@@ -29,12 +29,12 @@ final class Housekeeping implements AutoCloseable {
     }
 
     /** Schedules a restart if the event shows that a member ran out of disk space. */
-    void note(ClusterEvent event) {
+    void onEvent(ClusterEvent event) {
         if (event instanceof ClusterEvent.WaitingForSpace) {
             return;
         }
-        if (waiting.note(event, usableBytes(), System.nanoTime()) && event instanceof ClusterEvent.Died died) {
-            cluster.happened(new ClusterEvent.WaitingForSpace(
+        if (waiting.onEvent(event, usableBytes(), System.nanoTime()) && event instanceof ClusterEvent.Died died) {
+            cluster.emit(new ClusterEvent.WaitingForSpace(
                     died.member(), cluster.layout().folder()));
         }
     }
@@ -47,15 +47,15 @@ final class Housekeeping implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(INTERVAL);
-                cluster.all().forEach(NodeProcess::keepLogSmall);
-                waiting.due(usableBytes(), System.nanoTime()).forEach(this::startAgain);
+                cluster.all().forEach(NodeProcess::rotateLog);
+                waiting.due(usableBytes(), System.nanoTime()).forEach(this::restart);
             }
         } catch (InterruptedException _) {
             // Closed.
         }
     }
 
-    private void startAgain(String member) {
+    private void restart(String member) {
         try {
             cluster.start(member);
         } catch (ClusterException _) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class KnownCluster {
 
     /** How long an owner may take to release its cluster after a {@code down} command. */
-    private static final Duration FAREWELL = Duration.ofSeconds(5);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -68,37 +68,37 @@ public final class KnownCluster {
      *
      * @throws ClusterException if the cluster does not exist or its file is corrupt
      */
-    public ClusterStatus look() throws ClusterException {
+    public ClusterStatus readStatus() throws ClusterException {
         ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
         ClusterLayout layout = ClusterLayout.of(folder, record);
-        ClusterStatus.Keeping keeping = keeping();
+        ClusterStatus.Ownership ownership = ownership();
         ProcessTable runs = files.runs();
-        List<ClusterStatus.Sighted> members = new ArrayList<>();
+        List<ClusterStatus.ObservedMember> members = new ArrayList<>();
         for (MemberLayout member : layout.members()) {
-            members.add(new ClusterStatus.Sighted(
+            members.add(new ClusterStatus.ObservedMember(
                     member,
                     runs.run(member.name())
-                            .map(run -> state(member, run, keeping))
+                            .map(run -> state(member, run, ownership))
                             .orElseGet(ProcessState.Stopped::new)));
         }
-        return new ClusterStatus(layout, keeping, ownerPid(keeping), members);
+        return new ClusterStatus(layout, ownership, ownerPid(ownership), members);
     }
 
     /** Combines the record of the member's last process with what the operating system reports now. */
-    private static ProcessState state(MemberLayout member, ProcessTable.Run run, ClusterStatus.Keeping keeping) {
+    private static ProcessState state(MemberLayout member, ProcessTable.Run run, ClusterStatus.Ownership ownership) {
         if (run.process().find().isPresent()) {
             long pid = run.process().pid();
             return Signals.isPaused(pid) ? new ProcessState.Paused(pid) : new ProcessState.Running(pid);
         }
-        if (run.end().isPresent()) {
-            ProcessTable.End end = run.end().get();
-            return end.isAsked()
+        if (run.exit().isPresent()) {
+            ProcessTable.Exit end = run.exit().get();
+            return end.isRequested()
                     ? new ProcessState.Stopped()
                     : new ProcessState.Failed(
-                            end.exitCode(), end.lastWords().stream().toList());
+                            end.exitCode(), end.failureMessage().stream().toList());
         }
         // No exit was recorded: the process exited with its owner, unless it should still be running.
-        return switch (keeping) {
+        return switch (ownership) {
             case OWNED, DETACHED ->
                 new ProcessState.Failed(OptionalInt.empty(), new NodeLog(member.logFile()).lastLines());
             case NONE -> new ProcessState.Stopped();
@@ -112,47 +112,47 @@ public final class KnownCluster {
      * @return a description of the result for the user
      * @throws ClusterException if the command fails or the cluster is not running
      */
-    public String give(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
-        if (order instanceof Order.Lead(var member)) {
+    public String execute(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
+        if (command instanceof ClusterCommand.Lead(var member)) {
             // Needs only the member's admin API, so it is not part of the owner's protocol.
-            return OrderHandler.lead(look().layout().member(member));
+            return CommandHandler.lead(readStatus().layout().member(member));
         }
         Optional<OwnerLink> owner = OwnerLink.find(files);
-        Optional<String> answer = owner.isPresent() ? owner.get().give(order) : Optional.empty();
-        if (answer.isPresent()) {
-            if (order instanceof Order.Down) {
-                awaitFarewell();
+        Optional<String> response = owner.isPresent() ? owner.get().send(command) : Optional.empty();
+        if (response.isPresent()) {
+            if (command instanceof ClusterCommand.Down) {
+                awaitRelease();
             }
-            return answer.get();
+            return response.get();
         }
-        if (order instanceof Order.Down && (files.isMarkedToStay() || look().isRunning())) {
+        if (command instanceof ClusterCommand.Down && (files.isDetached() || readStatus().isRunning())) {
             return stopWithoutOwner();
         }
-        if (!files.isMarkedToStay()) {
+        if (!files.isDetached()) {
             throw new NotRunningException(name());
         }
-        return takeOver(order, runtime);
+        return takeOver(command, runtime);
     }
 
     /** Takes ownership for the duration of the command. If no member is running, only a start is allowed. */
-    private String takeOver(Order order, NodeRuntime runtime) throws ClusterException, InterruptedException {
+    private String takeOver(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
         Set<String> starting = Set.of();
-        if (order instanceof Order.Start(var members)) {
+        if (command instanceof ClusterCommand.Start(var members)) {
             starting = Set.copyOf(members);
         } else {
             requireRunning();
         }
         try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
-            if (!cluster.isKeptRunning()) {
+            if (!cluster.isDetached()) {
                 // The detached marker was cleared because all members had been killed. Restore it.
                 cluster.keepRunning();
             }
-            return cluster.orders().carryOut(order);
+            return cluster.orders().executeCommand(command);
         }
     }
 
     private void requireRunning() throws ClusterException {
-        if (!look().isRunning()) {
+        if (!readStatus().isRunning()) {
             throw new NotRunningException(name());
         }
     }
@@ -170,15 +170,15 @@ public final class KnownCluster {
     }
 
     private SavedCluster snapshot() throws ClusterException, InterruptedException {
-        ClusterStatus cluster = look();
-        if (!cluster.quorum().isThere()) {
-            throw new ClusterException(cluster.quorum().sentence());
+        ClusterStatus cluster = readStatus();
+        if (!cluster.quorum().hasMajority()) {
+            throw new ClusterException(cluster.quorum().message());
         }
         ClusterException problem = new NotRunningException(name());
-        for (ClusterStatus.Sighted seen : cluster.members()) {
-            if (seen.state() instanceof ProcessState.Up) {
+        for (ClusterStatus.ObservedMember observed : cluster.members()) {
+            if (observed.state() instanceof ProcessState.Up) {
                 try {
-                    return MemberAdmin.patient(seen.member()).snapshot();
+                    return MemberAdmin.forSnapshot(observed.member()).snapshot();
                 } catch (ClusterException e) {
                     problem = e;
                 }
@@ -188,10 +188,10 @@ public final class KnownCluster {
     }
 
     /** The quota and alarms, according to the first member that responds in time, and whether the disk is full. */
-    public StorageStatus storage(ClusterStatus seen) throws InterruptedException {
+    public StorageStatus storage(ClusterStatus observed) throws InterruptedException {
         boolean isDiskFull = folder.toFile().getUsableSpace() < StorageStatus.FULL_DISK_BYTES
                 && folder.toFile().getTotalSpace() > 0;
-        for (ClusterStatus.Sighted member : seen.members()) {
+        for (ClusterStatus.ObservedMember member : observed.members()) {
             if (member.state() instanceof ProcessState.Up) {
                 Optional<SpaceQuota> quota = new MemberAdmin(member.member(), QUICK).quota();
                 if (quota.isPresent()) {
@@ -210,7 +210,7 @@ public final class KnownCluster {
      */
     public void setMemory(Optional<MemberMemory> memory) throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
-            ClusterOpening.refuseRunning(files, name());
+            ClusterOpening.requireStopped(files, name());
             ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
             files.save(record.with(record.settings().withMemory(memory)));
         } catch (IOException e) {
@@ -228,18 +228,18 @@ public final class KnownCluster {
         if (!Files.isDirectory(folder)) {
             return;
         }
-        Set<Path> kept = switch (extent) {
-            case DATA -> isReadable() ? files.founding() : Set.of();
+        Set<Path> preserved = switch (extent) {
+            case DATA -> isReadable() ? files.recordFiles() : Set.of();
             case EVERYTHING -> Set.of();
         };
         try (FileChannel own = ClusterOpening.lock(files)) {
-            ClusterOpening.refuseRunning(files, name());
+            ClusterOpening.requireStopped(files, name());
             for (Path child : children()) {
-                if (!kept.contains(child) && !child.equals(files.lock())) {
+                if (!preserved.contains(child) && !child.equals(files.lock())) {
                     Folders.delete(child);
                 }
             }
-            if (kept.isEmpty()) {
+            if (preserved.isEmpty()) {
                 deleteFolder(own);
             }
         } catch (IOException e) {
@@ -281,7 +281,7 @@ public final class KnownCluster {
     /** Returns the members' client endpoints, or the default endpoints if the cluster does not exist yet. */
     public List<Endpoint> endpoints() {
         List<MemberPorts> known = ports();
-        return (known.isEmpty() ? ClusterSpec.usualPorts().values() : known)
+        return (known.isEmpty() ? ClusterSpec.defaultPorts().values() : known)
                 .stream().map(MemberPorts::endpoint).toList();
     }
 
@@ -294,15 +294,15 @@ public final class KnownCluster {
         }
     }
 
-    private ClusterStatus.Keeping keeping() {
+    private ClusterStatus.Ownership ownership() {
         if (OwnerLink.isOwned(files)) {
-            return ClusterStatus.Keeping.OWNED;
+            return ClusterStatus.Ownership.OWNED;
         }
-        return files.isMarkedToStay() ? ClusterStatus.Keeping.DETACHED : ClusterStatus.Keeping.NONE;
+        return files.isDetached() ? ClusterStatus.Ownership.DETACHED : ClusterStatus.Ownership.NONE;
     }
 
-    private OptionalLong ownerPid(ClusterStatus.Keeping keeping) {
-        return switch (keeping) {
+    private OptionalLong ownerPid(ClusterStatus.Ownership ownership) {
+        return switch (ownership) {
             case OWNED -> files.ownerPid();
             case DETACHED, NONE -> OptionalLong.empty();
         };
@@ -312,10 +312,10 @@ public final class KnownCluster {
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {
             List<ProcessHandle> running = files.runningProcesses();
-            files.unmarkToStay();
+            files.clearDetached();
             running.forEach(ProcessHandle::destroy);
-            ClusterOpening.awaitEnd(running);
-            return running.isEmpty() ? NOTHING_RAN : OrderHandler.ALL_STOPPED;
+            ClusterOpening.awaitExit(running);
+            return running.isEmpty() ? NOTHING_RAN : CommandHandler.ALL_STOPPED;
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);
         }
@@ -325,8 +325,8 @@ public final class KnownCluster {
      * Waits briefly for the owner to release the cluster, so that the next command finds it unowned. A long-running
      * owner, such as the app, may not release it.
      */
-    private void awaitFarewell() throws InterruptedException {
-        long end = System.nanoTime() + FAREWELL.toNanos();
+    private void awaitRelease() throws InterruptedException {
+        long end = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
         while (OwnerLink.isOwned(files) && System.nanoTime() < end) {
             Thread.sleep(PAUSE);
         }

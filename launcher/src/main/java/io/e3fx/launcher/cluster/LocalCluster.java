@@ -43,12 +43,12 @@ public final class LocalCluster implements AutoCloseable {
     private final Thread leaderWatch = Thread.ofVirtual().name("leader").unstarted(this::watchLeader);
     private final Housekeeping housekeeping;
     private final MemberChanges changes;
-    private final OrderHandler handler;
+    private final CommandHandler handler;
     private final OwnerPort ownerPort;
     private final ExecutorService deliveries =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile boolean stopsInAnyCase;
+    private volatile boolean stopsEvenIfDetached;
 
     // Guarded by members; layout may be read without the lock.
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ public final class LocalCluster implements AutoCloseable {
         this.record = opening.cluster();
         this.layout = ClusterLayout.of(folder, record);
         this.changes = new MemberChanges(this);
-        this.handler = new OrderHandler(this);
+        this.handler = new CommandHandler(this);
         // The one step that can fail comes first, while nothing else is open.
         this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), HEALTH_LIMITS);
@@ -91,11 +91,11 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Takes ownership of a cluster, creating it with the given settings if it does not exist.
      *
-     * @param wish the settings for a new cluster; an existing cluster must be compatible with them
+     * @param spec the settings for a new cluster; an existing cluster must be compatible with them
      */
-    public static LocalCluster open(Path folder, ClusterSpec wish, NodeRuntime runtime, ClusterListener listener)
+    public static LocalCluster open(Path folder, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
-        return open(folder, ClusterOpening.of(folder, wish), runtime, listener);
+        return open(folder, ClusterOpening.of(folder, spec), runtime, listener);
     }
 
     /** Takes ownership of a detached cluster. Assigns ports only to the members in {@code starting}. */
@@ -120,10 +120,10 @@ public final class LocalCluster implements AutoCloseable {
         try {
             if (opening.found().isEmpty()) {
                 // Any detached members are gone, perhaps because of a reboot.
-                opening.files().unmarkToStay();
+                opening.files().clearDetached();
             }
-            opening.shifts().forEach(this::happened);
-            layout.members().forEach(this::portsChosen);
+            opening.shifts().forEach(this::emit);
+            layout.members().forEach(this::portsAssigned);
             opening.found().forEach((name, found) -> member(name).adopt(found));
             opening.files().saveOwner(layout.endpoints());
             ownerPort.open();
@@ -161,21 +161,21 @@ public final class LocalCluster implements AutoCloseable {
      * <p>Then completes any membership change that a crash interrupted, and emits {@link ClusterEvent.ChangeUnfinished}
      * if that fails.
      *
-     * @param patience how long to wait for the remaining members once one is ready; until then there is no timeout
+     * @param gracePeriod how long to wait for the remaining members once one is ready; until then there is no timeout
      * @throws ClusterException if no member is running, with one line per member; or if the cluster is closed during
      *     the wait
      */
-    public void awaitReady(Duration patience) throws ClusterException, InterruptedException {
+    public void awaitReady(Duration gracePeriod) throws ClusterException, InterruptedException {
         List<NodeProcess> settled = new ArrayList<>(all());
         settled.removeIf(process -> changes.isUnfinished(process.member().name()));
-        awaitStart(settled, patience, StartWait.FOREVER);
+        awaitStart(settled, gracePeriod, StartWait.NO_TIMEOUT);
         if (closed.get()) {
             throw new ClusterException("the cluster was closed: open it again");
         }
         if (quorum().running() == 0) {
             List<String> reasons = new ArrayList<>();
             for (NodeProcess process : settled) {
-                process.whyItDoesNotServe().ifPresent(reasons::add);
+                process.notReadyReason().ifPresent(reasons::add);
             }
             if (!reasons.isEmpty()) {
                 throw new ClusterException(String.join("\n", reasons));
@@ -197,8 +197,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Waits for the given members to become ready, fail or time out. */
-    void awaitStart(List<NodeProcess> started, Duration patience, Duration deadline) throws InterruptedException {
-        new StartWait(started, this::quorum, this::happened).await(patience, deadline);
+    void awaitStart(List<NodeProcess> started, Duration gracePeriod, Duration deadline) throws InterruptedException {
+        new StartWait(started, this::quorum, this::emit).await(gracePeriod, deadline);
     }
 
     /** Returns the client endpoints of the members that are running and not paused. */
@@ -241,7 +241,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Executes commands from this process, and those that arrive at the owner's port. */
-    public Order.Receiver orders() {
+    public ClusterCommand.Receiver orders() {
         return handler;
     }
 
@@ -271,7 +271,7 @@ public final class LocalCluster implements AutoCloseable {
      */
     public void keepRunning() throws ClusterException {
         try {
-            opening.files().markToStay();
+            opening.files().markDetached();
         } catch (IOException e) {
             throw new ClusterException("cannot mark the cluster as detached: " + e.getMessage(), e);
         }
@@ -280,15 +280,15 @@ public final class LocalCluster implements AutoCloseable {
     /** Clears the detached marker, so that the members exit with this owner. */
     public void endWithOwner() throws ClusterException {
         try {
-            opening.files().unmarkToStay();
+            opening.files().clearDetached();
         } catch (IOException e) {
             throw new ClusterException("cannot clear the cluster's detached marker: " + e.getMessage(), e);
         }
     }
 
     /** Whether the members outlive this owner. */
-    public boolean isKeptRunning() {
-        return opening.files().isMarkedToStay();
+    public boolean isDetached() {
+        return opening.files().isDetached();
     }
 
     /** Stops all members, even if the cluster is detached, and releases ownership. */
@@ -298,7 +298,7 @@ public final class LocalCluster implements AutoCloseable {
         } catch (ClusterException _) {
             // The next owner finds no running member and clears the marker.
         }
-        stopsInAnyCase = true;
+        stopsEvenIfDetached = true;
         close();
     }
 
@@ -317,8 +317,8 @@ public final class LocalCluster implements AutoCloseable {
         ownerPort.close();
         housekeeping.close();
         leaderWatch.interrupt();
-        boolean stopsAll = stopsInAnyCase || !isKeptRunning();
-        boolean interrupted = stopsAll && MembersShutdown.stopWhateverHappens(all());
+        boolean stopsAll = stopsEvenIfDetached || !isDetached();
+        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(all());
         client.close();
         deliveries.close();
         try {
@@ -356,28 +356,28 @@ public final class LocalCluster implements AutoCloseable {
             if (closed.get()) {
                 throw new ClusterException("the cluster was closed: open it again");
             }
-            become(record.with(entry));
+            saveRecord(record.with(entry));
             members.put(entry.name(), process(layout.member(entry.name())));
         }
     }
 
     /** Persists the progress of a membership change. */
-    void note(ClusterRecord.Entry entry) throws ClusterException {
+    void updateEntry(ClusterRecord.Entry entry) throws ClusterException {
         synchronized (members) {
-            become(record.with(entry));
+            saveRecord(record.with(entry));
         }
     }
 
     /** Removes a member from the record. Its process must have exited. */
     void forget(String name) throws ClusterException {
         synchronized (members) {
-            become(record.without(name));
+            saveRecord(record.without(name));
             members.remove(name);
         }
         table.forget(name);
     }
 
-    private void become(ClusterRecord next) throws ClusterException {
+    private void saveRecord(ClusterRecord next) throws ClusterException {
         ClusterLayout changed = ClusterLayout.of(layout.folder(), next);
         try {
             opening.files().save(next);
@@ -405,27 +405,27 @@ public final class LocalCluster implements AutoCloseable {
     private void leaderFound(Endpoint leader) {
         layout.members().stream()
                 .filter(member -> member.endpoint().equals(leader))
-                .forEach(member -> happened(new ClusterEvent.LeaderKnown(member.name())));
+                .forEach(member -> emit(new ClusterEvent.LeaderKnown(member.name())));
     }
 
-    private void portsChosen(MemberLayout member) {
-        happened(new ClusterEvent.PortsChosen(member.name(), member.ports()));
+    private void portsAssigned(MemberLayout member) {
+        emit(new ClusterEvent.PortsAssigned(member.name(), member.ports()));
     }
 
     /** Queues an event for in-order delivery to the listener. */
-    void happened(ClusterEvent event) {
-        table.note(event);
+    void emit(ClusterEvent event) {
+        table.onEvent(event);
         try {
             deliveries.execute(() -> listener.onEvent(event));
         } catch (RejectedExecutionException _) {
             // The cluster is closed, so the event is dropped.
         }
         // Called last, so that any resulting events are queued after this one.
-        housekeeping.note(event);
+        housekeeping.onEvent(event);
     }
 
     private NodeProcess process(MemberLayout member) {
-        return new NodeProcess(member, NodeCommand.of(runtime, layout, member), client, this::happened);
+        return new NodeProcess(member, NodeCommand.of(runtime, layout, member), client, this::emit);
     }
 
     NodeProcess member(String name) {

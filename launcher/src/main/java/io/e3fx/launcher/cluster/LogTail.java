@@ -19,12 +19,12 @@ public final class LogTail {
     private final String member;
 
     /** An unterminated line is split once it reaches this length. */
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int MAX_LINE_BYTES = 1 << 20;
 
     private final Path file;
     private final Path older;
     private long position;
-    private byte[] begun = {};
+    private byte[] partialLine = {};
 
     public LogTail(MemberLayout member) {
         this(member.name(), member.logFile());
@@ -37,12 +37,12 @@ public final class LogTail {
     }
 
     /** Returns up to the given number of lines from the end of the log. {@link #next} continues after them. */
-    public List<String> last(int most) throws IOException {
+    public List<String> last(int maxLines) throws IOException {
         List<String> lines = new ArrayList<>(next());
-        if (lines.size() < most) {
+        if (lines.size() < maxLines) {
             lines.addAll(0, lines(bytes(older, 0)));
         }
-        return List.copyOf(lines.subList(Math.max(0, lines.size() - most), lines.size()));
+        return List.copyOf(lines.subList(Math.max(0, lines.size() - maxLines), lines.size()));
     }
 
     /** The lines that were completed since the last call; none while there is no file. */
@@ -52,9 +52,9 @@ public final class LogTail {
             lines.addAll(complete(bytes(older, position)));
             position = 0;
         }
-        byte[] news = bytes(file, position);
-        position += news.length;
-        lines.addAll(complete(news));
+        byte[] appended = bytes(file, position);
+        position += appended.length;
+        lines.addAll(complete(appended));
         return lines;
     }
 
@@ -67,18 +67,18 @@ public final class LogTail {
     }
 
     /** Returns the complete lines, and buffers a trailing partial line. */
-    private List<String> complete(byte[] news) {
-        int end = news.length;
-        while (end > 0 && news[end - 1] != '\n') {
+    private List<String> complete(byte[] appended) {
+        int end = appended.length;
+        while (end > 0 && appended[end - 1] != '\n') {
             end--;
         }
-        if (end == 0 && begun.length + news.length < PIECE_BYTES) {
-            begun = joined(begun, news, news.length);
+        if (end == 0 && partialLine.length + appended.length < MAX_LINE_BYTES) {
+            partialLine = joined(partialLine, appended, appended.length);
             return List.of();
         }
-        int cut = end == 0 ? news.length : end;
-        List<String> lines = lines(joined(begun, news, cut));
-        begun = Arrays.copyOfRange(news, cut, news.length);
+        int cut = end == 0 ? appended.length : end;
+        List<String> lines = lines(joined(partialLine, appended, cut));
+        partialLine = Arrays.copyOfRange(appended, cut, appended.length);
         return lines;
     }
 

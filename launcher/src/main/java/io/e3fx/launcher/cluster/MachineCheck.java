@@ -90,7 +90,7 @@ public final class MachineCheck {
 
     private static MachineFinding disk(Path folder) {
         try {
-            return disk(DiskProbe.medianOfForcedWrites(folder));
+            return disk(DiskProbe.medianSyncLatency(folder));
         } catch (IOException e) {
             return MachineFinding.fail(
                     "disk",
@@ -138,7 +138,7 @@ public final class MachineCheck {
 
     private List<MachineFinding> alarms() throws InterruptedException {
         try {
-            StorageStatus storage = cluster.storage(cluster.look());
+            StorageStatus storage = cluster.storage(cluster.readStatus());
             return storage.alarms().stream().map(storage::alarm).toList();
         } catch (ClusterException _) {
             // The cluster does not exist yet, or its file is corrupt, which the port check reports.
@@ -189,13 +189,13 @@ public final class MachineCheck {
         if (!cluster.exists()) {
             OtherClusterPorts otherPorts = otherPorts();
             List<MachineFinding> findings = new ArrayList<>();
-            ClusterSpec.usualPorts().forEach((member, wanted) -> findings.addAll(wished(member, wanted, otherPorts)));
+            ClusterSpec.defaultPorts().forEach((member, wanted) -> findings.addAll(checkNewPorts(member, wanted, otherPorts)));
             return findings;
         }
         try {
             List<MachineFinding> findings = new ArrayList<>();
-            for (ClusterStatus.Sighted seen : cluster.look().members()) {
-                findings.addAll(taken(seen));
+            for (ClusterStatus.ObservedMember observed : cluster.readStatus().members()) {
+                findings.addAll(taken(observed));
             }
             return findings;
         } catch (ClusterException e) {
@@ -217,7 +217,7 @@ public final class MachineCheck {
      * Checks the ports of a cluster that does not exist yet. Conflicts are only warnings, because it will skip those
      * ports.
      */
-    private List<MachineFinding> wished(String member, MemberPorts wanted, OtherClusterPorts otherPorts) {
+    private List<MachineFinding> checkNewPorts(String member, MemberPorts wanted, OtherClusterPorts otherPorts) {
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(wanted.clientPort(), wanted.peerPort())) {
             String check = "port " + port;
@@ -232,29 +232,29 @@ public final class MachineCheck {
         return findings;
     }
 
-    private List<MachineFinding> taken(ClusterStatus.Sighted seen) {
-        String member = seen.member().name();
-        MemberPorts its = seen.member().ports();
-        if (seen.state().processId().isPresent()) {
+    private List<MachineFinding> taken(ClusterStatus.ObservedMember observed) {
+        String member = observed.member().name();
+        MemberPorts memberPorts = observed.member().ports();
+        if (observed.state().processId().isPresent()) {
             String what = "in use by " + member + " itself";
             return List.of(
-                    MachineFinding.ok("port " + its.clientPort(), what),
-                    MachineFinding.ok("port " + its.peerPort(), what));
+                    MachineFinding.ok("port " + memberPorts.clientPort(), what),
+                    MachineFinding.ok("port " + memberPorts.peerPort(), what));
         }
         Map<Integer, String> remedies = Map.of(
-                its.clientPort(),
+                memberPorts.clientPort(),
                 "No action needed: " + member + " will use another client port.",
-                its.peerPort(),
+                memberPorts.peerPort(),
                 "Stop that program: a member cannot change its peer port.");
         List<MachineFinding> findings = new ArrayList<>();
-        for (int port : List.of(its.clientPort(), its.peerPort())) {
+        for (int port : List.of(memberPorts.clientPort(), memberPorts.peerPort())) {
             String check = "port " + port;
             String what = "in use by " + holder(port);
             if (ports.isFree(port)) {
                 findings.add(MachineFinding.ok(check, "free for " + member));
             } else {
                 MachineFinding.Verdict verdict =
-                        port == its.clientPort() ? MachineFinding.Verdict.WARN : MachineFinding.Verdict.FAIL;
+                        port == memberPorts.clientPort() ? MachineFinding.Verdict.WARN : MachineFinding.Verdict.FAIL;
                 findings.add(new MachineFinding(check, verdict, what, Optional.ofNullable(remedies.get(port))));
             }
         }

@@ -25,7 +25,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /** Returns an instance whose timeout is long enough for taking a snapshot. */
-    static MemberAdmin patient(MemberLayout member) {
+    static MemberAdmin forSnapshot(MemberLayout member) {
         ClientLimits limits = ClientLimits.defaults();
         return new MemberAdmin(member, limits.withTimeouts(limits.connectTimeout(), SNAPSHOT_DEADLINE));
     }
@@ -37,7 +37,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Transfers leadership to the member and waits for the transfer to complete. */
     void lead() throws ClusterException, InterruptedException {
-        var _ = ask("cannot become the leader", admin -> {
+        var _ = call("cannot become the leader", admin -> {
             admin.lead();
             return true;
         });
@@ -45,7 +45,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
 
     /** Takes a snapshot that includes all committed data. */
     SavedCluster snapshot() throws ClusterException, InterruptedException {
-        return new SavedCluster(ask("cannot take a snapshot", AdminClient::snapshot));
+        return new SavedCluster(call("cannot take a snapshot", AdminClient::snapshot));
     }
 
     /**
@@ -72,25 +72,25 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /** Drops all traffic between the member and its peers for the given duration. */
-    void isolate(Duration lasting) throws ClusterException, InterruptedException {
-        var _ = ask("cannot be isolated", admin -> admin.begin(new Effect.Drop(), lasting));
+    void isolate(Duration duration) throws ClusterException, InterruptedException {
+        var _ = call("cannot be isolated", admin -> admin.inject(new Effect.Drop(), duration));
     }
 
     /** Delays the member's peer traffic, replacing any earlier delay. */
-    void slow(Duration by, Duration lasting) throws ClusterException, InterruptedException {
+    void slow(Duration by, Duration duration) throws ClusterException, InterruptedException {
         Effect delay = new Effect.Delay(by);
-        var _ = ask("cannot be slowed down", admin -> {
+        var _ = call("cannot be slowed down", admin -> {
             List<MemberFault> before = admin.faults().faults();
             if (before.stream().anyMatch(fault -> isOtherDelay(fault, delay))) {
                 replace(admin, before);
             }
-            return admin.begin(delay, lasting);
+            return admin.inject(delay, duration);
         });
     }
 
     /** Clears all injected faults. */
     void heal() throws ClusterException, InterruptedException {
-        var _ = ask("cannot be healed", admin -> {
+        var _ = call("cannot be healed", admin -> {
             MemberFaults left = admin.heal();
             return left.isNone() ? left : admin.shiftClock(Duration.ZERO);
         });
@@ -111,7 +111,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         var _ = admin.heal();
         for (MemberFault fault : before) {
             if (fault.isTotal() && !(fault.effect() instanceof Effect.Delay)) {
-                var _ = admin.begin(fault.effect(), fault.remaining());
+                var _ = admin.inject(fault.effect(), fault.remaining());
             }
         }
     }
@@ -124,7 +124,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
         }
     }
 
-    private <T> T ask(String problem, Request<T> request) throws ClusterException, InterruptedException {
+    private <T> T call(String problem, Request<T> request) throws ClusterException, InterruptedException {
         try (AdminClient admin = client()) {
             return request.send(admin);
         } catch (IOException e) {

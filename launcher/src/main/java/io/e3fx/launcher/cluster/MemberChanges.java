@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class MemberChanges {
 
     /** More processes would overload a laptop, and etcd recommends at most seven members. */
-    static final int MOST_MEMBERS = 9;
+    static final int MAX_MEMBERS = 9;
 
     /** Enough for a cold JVM to start and fetch a snapshot on a slow, busy machine. It usually takes seconds. */
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
@@ -30,7 +30,7 @@ final class MemberChanges {
     private static final Duration LEAVE_DEADLINE = Duration.ofSeconds(10);
 
     private final LocalCluster cluster;
-    private final ReentrantLock oneAtATime = new ReentrantLock(true);
+    private final ReentrantLock changeLock = new ReentrantLock(true);
 
     MemberChanges(LocalCluster cluster) {
         this.cluster = cluster;
@@ -62,7 +62,7 @@ final class MemberChanges {
                 try {
                     finish(entry.name());
                 } catch (ClusterException e) {
-                    cluster.happened(new ClusterEvent.ChangeUnfinished(entry.name(), problem(entry, e)));
+                    cluster.emit(new ClusterEvent.ChangeUnfinished(entry.name(), problem(entry, e)));
                 }
             }
         }
@@ -79,7 +79,7 @@ final class MemberChanges {
 
     /** Completes the member's pending change, if any. */
     void finish(String name) throws ClusterException, InterruptedException {
-        oneAtATime.lockInterruptibly();
+        changeLock.lockInterruptibly();
         try {
             Optional<Unfinished> change = cluster.record().entry(name).unfinished();
             if (change.isPresent()) {
@@ -90,9 +90,9 @@ final class MemberChanges {
                 }
             }
         } catch (MemberList.NotAcceptedException e) {
-            throw new ClusterException(e.sentence(), e);
+            throw new ClusterException(e.message(), e);
         } finally {
-            oneAtATime.unlock();
+            changeLock.unlock();
         }
     }
 
@@ -102,39 +102,39 @@ final class MemberChanges {
      * @param wanted a name of letters, digits, dots, underscores and hyphens; empty for the first unused of etcd1,
      *     etcd2, and so on
      * @return the member's name
-     * @throws ClusterException if another member is not ready, the cluster has {@link #MOST_MEMBERS} members, or the
+     * @throws ClusterException if another member is not ready, the cluster has {@link #MAX_MEMBERS} members, or the
      *     new member does not become ready; in the last case, start it again or {@link #remove} it
      */
     String add(Optional<String> wanted) throws ClusterException, InterruptedException {
-        oneAtATime.lockInterruptibly();
+        changeLock.lockInterruptibly();
         try {
             ClusterRecord record = cluster.record();
             String name = newName(record, wanted);
-            refuseBesideOther(record, name);
+            requireNoOtherChange(record, name);
             requireAll(name);
-            takeIn(name);
+            register(name);
             try {
                 join(name);
             } catch (MemberList.NotAcceptedException e) {
                 cluster.forget(name);
-                throw new ClusterException(e.sentence(), e);
+                throw new ClusterException(e.message(), e);
             }
             return name;
         } finally {
-            oneAtATime.unlock();
+            changeLock.unlock();
         }
     }
 
     /** Assigns and records the member's ports under the lock, so that no other cluster gets the same ports. */
-    private void takeIn(String name) throws ClusterException, InterruptedException {
+    private void register(String name) throws ClusterException, InterruptedException {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
             PortPlan plan =
                     PortPlan.joining(cluster.record(), name, ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
-            plan.shifts().forEach(cluster::happened);
+            plan.shifts().forEach(cluster::emit);
             MemberPorts ports = plan.ports().firstEntry().getValue();
             cluster.put(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
-            cluster.happened(new ClusterEvent.PortsChosen(name, ports));
+            cluster.emit(new ClusterEvent.PortsAssigned(name, ports));
         } catch (IOException e) {
             throw new ClusterException("cannot use " + ClusterException.reason(e), e);
         }
@@ -146,18 +146,18 @@ final class MemberChanges {
      * @throws ClusterException if it is the last member, or the remaining members would have no quorum
      */
     void remove(String name) throws ClusterException, InterruptedException {
-        oneAtATime.lockInterruptibly();
+        changeLock.lockInterruptibly();
         try {
             Entry entry = cluster.record().entry(name);
-            refuseLast(name, Refusal.Reason.REMOVES_LAST);
+            requireNotLast(name, ClusterRejection.Reason.REMOVES_LAST);
             requireMajority(name);
             Optional<String> id = idToRemove(entry);
             if (id.isPresent()) {
-                cluster.note(entry.beginning(new Unfinished.Leaving(id.get())));
+                cluster.updateEntry(entry.withChange(new Unfinished.Leaving(id.get())));
             }
-            undoIfRefused(entry, () -> leave(name, id));
+            undoIfRejected(entry, () -> leave(name, id));
         } finally {
-            oneAtATime.unlock();
+            changeLock.unlock();
         }
     }
 
@@ -168,34 +168,34 @@ final class MemberChanges {
      * @throws ClusterException if it is the last member, or another member is not ready
      */
     void wipe(String name) throws ClusterException, InterruptedException {
-        oneAtATime.lockInterruptibly();
+        changeLock.lockInterruptibly();
         try {
             Entry entry = cluster.record().entry(name);
-            refuseLast(name, Refusal.Reason.WIPES_LAST);
-            refuseBesideOther(cluster.record(), name);
+            requireNotLast(name, ClusterRejection.Reason.WIPES_LAST);
+            requireNoOtherChange(cluster.record(), name);
             requireAll(name);
             Optional<String> id = idToRemove(entry);
             if (id.isPresent()) {
-                cluster.note(entry.beginning(new Unfinished.Wiping(id.get())));
+                cluster.updateEntry(entry.withChange(new Unfinished.Wiping(id.get())));
             }
-            undoIfRefused(entry, () -> renew(name, id));
+            undoIfRejected(entry, () -> renew(name, id));
         } finally {
-            oneAtATime.unlock();
+            changeLock.unlock();
         }
     }
 
     @FunctionalInterface
-    private interface Rest {
-        void carryOut() throws ClusterException, MemberList.NotAcceptedException, InterruptedException;
+    private interface Steps {
+        void run() throws ClusterException, MemberList.NotAcceptedException, InterruptedException;
     }
 
     /** Runs the remaining steps, and restores the previous entry if the cluster rejects the change. */
-    private void undoIfRefused(Entry before, Rest rest) throws ClusterException, InterruptedException {
+    private void undoIfRejected(Entry before, Steps steps) throws ClusterException, InterruptedException {
         try {
-            rest.carryOut();
+            steps.run();
         } catch (MemberList.NotAcceptedException e) {
-            cluster.note(before);
-            throw new ClusterException(e.sentence(), e);
+            cluster.updateEntry(before);
+            throw new ClusterException(e.message(), e);
         }
     }
 
@@ -203,16 +203,16 @@ final class MemberChanges {
     private void join(String name) throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
         if (others(name).enlist(member.peerUrl())) {
-            cluster.happened(new ClusterEvent.Added(name, member.endpoint()));
+            cluster.emit(new ClusterEvent.Added(name, member.endpoint()));
         }
         NodeProcess process = cluster.member(name);
         process.start();
         cluster.awaitStart(List.of(process), JOIN_DEADLINE, JOIN_DEADLINE);
-        Optional<String> problem = process.whyItDoesNotServe();
+        Optional<String> problem = process.notReadyReason();
         if (problem.isPresent()) {
             throw new ClusterException(problem.get());
         }
-        cluster.note(cluster.record().entry(name).settled());
+        cluster.updateEntry(cluster.record().entry(name).withoutChange());
     }
 
     private void leave(String name, Optional<String> id)
@@ -227,7 +227,7 @@ final class MemberChanges {
             throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
         cluster.forget(name);
-        cluster.happened(new ClusterEvent.Removed(name));
+        cluster.emit(new ClusterEvent.Removed(name));
     }
 
     private void renew(String name, Optional<String> id)
@@ -236,13 +236,13 @@ final class MemberChanges {
         MemberLayout member = cluster.layout().member(name);
         deleteData(member);
         cluster.put(cluster.record().entry(name).joining());
-        cluster.happened(new ClusterEvent.Wiped(name));
+        cluster.emit(new ClusterEvent.Wiped(name));
         try {
             join(name);
         } catch (MemberList.NotAcceptedException e) {
             // The member was already removed, so the change cannot be rolled back.
             throw new ClusterException(
-                    e.sentence() + ": try 'start " + name + "', or abandon the change with 'remove " + name + "'", e);
+                    e.message() + ": try 'start " + name + "', or abandon the change with 'remove " + name + "'", e);
         }
     }
 
@@ -292,26 +292,26 @@ final class MemberChanges {
         if (record.ports().keySet().stream().anyMatch(name::equalsIgnoreCase)) {
             throw new ClusterException("member " + name + " already exists");
         }
-        if (record.members().size() >= MOST_MEMBERS) {
-            throw new ClusterException(Refusal.of(Refusal.Reason.MOST_MEMBERS, MOST_MEMBERS));
+        if (record.members().size() >= MAX_MEMBERS) {
+            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.MOST_MEMBERS, MAX_MEMBERS));
         }
         return name;
     }
 
-    private void refuseLast(String name, Refusal.Reason reason) throws ClusterException {
+    private void requireNotLast(String name, ClusterRejection.Reason reason) throws ClusterException {
         if (cluster.record().members().size() == 1) {
-            throw new ClusterException(Refusal.of(reason, name));
+            throw new ClusterException(ClusterRejection.of(reason, name));
         }
     }
 
     /** Fails if another member has a pending change, because a joining member needs the exact member list. */
-    private static void refuseBesideOther(ClusterRecord record, String name) throws ClusterException {
+    private static void requireNoOtherChange(ClusterRecord record, String name) throws ClusterException {
         Optional<Entry> other =
                 record.unfinished().filter(entry -> !entry.name().equals(name));
         if (other.isPresent()) {
             boolean isLeaving = other.get().unfinished().get() instanceof Unfinished.Leaving;
-            throw new ClusterException(Refusal.of(
-                    isLeaving ? Refusal.Reason.REMOVAL_UNFINISHED : Refusal.Reason.JOIN_UNFINISHED,
+            throw new ClusterException(ClusterRejection.of(
+                    isLeaving ? ClusterRejection.Reason.REMOVAL_UNFINISHED : ClusterRejection.Reason.JOIN_UNFINISHED,
                     other.get().name()));
         }
     }
@@ -321,8 +321,8 @@ final class MemberChanges {
         List<MemberLayout> all = othersOf(name);
         List<MemberLayout> serving = serving(name);
         if (serving.size() < all.size()) {
-            throw new ClusterException(Refusal.of(
-                    Refusal.Reason.OTHERS_SILENT,
+            throw new ClusterException(ClusterRejection.of(
+                    ClusterRejection.Reason.OTHERS_SILENT,
                     all.stream()
                             .filter(member -> !serving.contains(member))
                             .map(MemberLayout::name)
@@ -335,7 +335,7 @@ final class MemberChanges {
         int majority = others / 2 + 1;
         int serving = serving(name).size();
         if (serving < majority) {
-            throw new ClusterException(Refusal.of(Refusal.Reason.NO_MAJORITY, serving, others));
+            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.NO_MAJORITY, serving, others));
         }
     }
 
@@ -353,7 +353,7 @@ final class MemberChanges {
     private MemberList others(String name) throws ClusterException, InterruptedException {
         List<MemberLayout> serving = serving(name);
         if (serving.isEmpty()) {
-            throw new ClusterException(Refusal.of(Refusal.Reason.NO_OTHER));
+            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.NO_OTHER));
         }
         return new MemberList(serving);
     }

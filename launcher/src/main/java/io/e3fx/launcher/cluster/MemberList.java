@@ -2,7 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
 import java.net.URI;
@@ -35,15 +35,15 @@ record MemberList(List<MemberLayout> serving) {
     static final class NotAcceptedException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final String sentence;
+        private final String message;
 
-        NotAcceptedException(String sentence, Throwable cause) {
-            super(sentence, cause);
-            this.sentence = sentence;
+        NotAcceptedException(String message, Throwable cause) {
+            super(message, cause);
+            this.message = message;
         }
 
-        String sentence() {
-            return sentence;
+        String message() {
+            return message;
         }
     }
 
@@ -102,9 +102,9 @@ record MemberList(List<MemberLayout> serving) {
                 isNew = true;
                 var _ = client.membership().add(List.of(peerUrl));
                 return true;
-            } catch (RefusedException e) {
+            } catch (RejectedException e) {
                 if (e.error().httpStatus() != CONFLICT) {
-                    throw new NotAcceptedException(refusal(e), e);
+                    throw new NotAcceptedException(rejectionMessage(e), e);
                 }
                 // The member was just added, so the next attempt will find it in the list.
                 pause(end, e);
@@ -125,11 +125,11 @@ record MemberList(List<MemberLayout> serving) {
             try (V2Client client = adminClient(attempt)) {
                 var _ = client.membership().remove(id);
                 return;
-            } catch (RefusedException e) {
+            } catch (RejectedException e) {
                 if (e.error().httpStatus() == NOT_FOUND) {
                     return;
                 }
-                throw new NotAcceptedException(refusal(e), e);
+                throw new NotAcceptedException(rejectionMessage(e), e);
             } catch (EtcdException | IOException e) {
                 pause(end, e);
             }
@@ -140,7 +140,7 @@ record MemberList(List<MemberLayout> serving) {
         return MemberAdmin.of(serving.get(attempt % serving.size())).membershipClient();
     }
 
-    private static String refusal(RefusedException e) {
+    private static String rejectionMessage(RejectedException e) {
         return "the cluster rejected the change: " + e.getMessage();
     }
 

@@ -27,7 +27,7 @@ final class MembersShutdown {
      * Stops all processes even if this thread is interrupted, because a leaked process is worse than a late exit.
      * Returns whether the thread was interrupted.
      */
-    static boolean stopWhateverHappens(List<NodeProcess> processes) {
+    static boolean stopUninterruptibly(List<NodeProcess> processes) {
         boolean interrupted = false;
         while (true) {
             try {

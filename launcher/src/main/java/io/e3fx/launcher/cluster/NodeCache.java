@@ -120,11 +120,11 @@ public final class NodeCache {
     public static NodeRuntime make(NodeRuntime runtime, Path scratch, Traffic traffic)
             throws ClusterException, InterruptedException {
         NodeRuntime without = runtime.withoutCache();
-        PortPlan plan = PortPlan.founding(
-                ClusterSpec.of(MEMBERS, BASE_PORT).founding(Optional.empty()).ports(),
+        PortPlan plan = PortPlan.bootstrapping(
+                ClusterSpec.of(MEMBERS, BASE_PORT).initialRecord(Optional.empty()).ports(),
                 OtherClusterPorts.NONE,
                 PortProbe.ofLoopback());
-        ClusterLayout layout = ClusterLayout.of(scratch, ClusterRecord.founding(plan.ports()));
+        ClusterLayout layout = ClusterLayout.of(scratch, ClusterRecord.bootstrap(plan.ports()));
         NodeCache training = new NodeCache(without, layout);
         try {
             Path file = file(runtime.nodeLib(), runtime.javaHome());

@@ -13,20 +13,20 @@ import java.util.stream.Collectors;
  * The command line that starts one member. Immutable.
  *
  * @param arguments the executable and its arguments for a manual start, in which the member ignores standard input
- * @param stay the marker file that, while it exists, lets a managed member outlive its owner
+ * @param detachedMarker the marker file that, while it exists, lets a managed member outlive its owner
  */
-public record NodeCommand(List<String> arguments, Path stay) {
+public record NodeCommand(List<String> arguments, Path detachedMarker) {
 
-    private static final String ENDS_WITH_OWNER = "--exit-on-stdin-close";
+    private static final String EXIT_ON_STDIN_CLOSE = "--exit-on-stdin-close";
 
     /** Keeps the node running after its standard input closes, as long as the given file exists. */
-    private static final String UNLESS = "--stay-file";
+    private static final String STAY_FILE = "--stay-file";
 
-    /** Required by {@link Order.Isolate} and {@link Order.Slow}. A manually started member does not need it. */
-    private static final String TAKES_FAULTS = "--fault-injection";
+    /** Required by {@link ClusterCommand.Isolate} and {@link ClusterCommand.Slow}. A manually started member does not need it. */
+    private static final String FAULT_INJECTION = "--fault-injection";
 
     /** Variables that members must not inherit: JVM options, jpackage's launcher state and systemd's notify socket. */
-    private static final Set<String> FOR_OTHERS =
+    private static final Set<String> EXCLUDED_VARIABLES =
             Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
 
     private static final Pattern PLAIN_IN_SH = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
@@ -37,10 +37,10 @@ public record NodeCommand(List<String> arguments, Path stay) {
     private static final String ELECTION_MILLIS = "500";
 
     /** Like etcd, a node keeps all v3 history by default, and a local cluster has no operator to compact it. */
-    private static final String KEPT_REVISIONS = "10000";
+    private static final String RETAINED_REVISIONS = "10000";
 
     /** Kept low, because each snapshot is as large as the data. */
-    private static final String KEPT_SNAPSHOTS = "2";
+    private static final String RETAINED_SNAPSHOTS = "2";
 
     public NodeCommand {
         arguments = List.copyOf(arguments);
@@ -73,16 +73,16 @@ public record NodeCommand(List<String> arguments, Path stay) {
                 "--auto-compaction-mode",
                 "revision",
                 "--auto-compaction-retention",
-                KEPT_REVISIONS,
+                RETAINED_REVISIONS,
                 "--auto-compaction-near-quota",
                 "--max-snapshots",
-                KEPT_SNAPSHOTS));
+                RETAINED_SNAPSHOTS));
         flags.addAll(cluster.settings().flags());
         ClusterFiles files = new ClusterFiles(cluster.folder());
         if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
-        return new NodeCommand(runtime.command(heapOptions(cluster.settings().memory()), flags), files.stay());
+        return new NodeCommand(runtime.command(heapOptions(cluster.settings().memory()), flags), files.detachedMarker());
     }
 
     private static List<String> heapOptions(Optional<MemberMemory> memory) {
@@ -105,9 +105,9 @@ public record NodeCommand(List<String> arguments, Path stay) {
      * reach the member, so the owner decides what happens to it.
      */
     List<String> owned() {
-        List<String> all = new ArrayList<>(DetachedProcess.awayFrom());
+        List<String> all = new ArrayList<>(DetachedProcess.commandPrefix());
         all.addAll(arguments);
-        all.addAll(List.of(ENDS_WITH_OWNER, UNLESS, stay.toString(), TAKES_FAULTS));
+        all.addAll(List.of(EXIT_ON_STDIN_CLOSE, STAY_FILE, detachedMarker.toString(), FAULT_INJECTION));
         return all;
     }
 
@@ -117,7 +117,7 @@ public record NodeCommand(List<String> arguments, Path stay) {
      */
     ProcessBuilder process() {
         ProcessBuilder builder = new ProcessBuilder(owned());
-        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || FOR_OTHERS.contains(name));
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || EXCLUDED_VARIABLES.contains(name));
         return builder;
     }
 

@@ -30,7 +30,7 @@ final class NodeLog {
 
     /** Marks the start of a new process, so that {@link #lastLines} ignores earlier output. */
     synchronized Path beginRun() throws IOException {
-        keepSmall();
+        rotateIfLarge();
         begin = Files.exists(file) ? Files.size(file) : 0;
         return file;
     }
@@ -39,7 +39,7 @@ final class NodeLog {
      * Rotates an oversized log by copying and truncating it. The process continues to append to the same file; anything
      * it writes between the copy and the truncation is lost.
      */
-    synchronized void keepSmall() throws IOException {
+    synchronized void rotateIfLarge() throws IOException {
         if (!Files.exists(file) || Files.size(file) <= MAX_BYTES) {
             return;
         }

@@ -32,9 +32,9 @@ final class NodeProcess {
 
     // Guarded by this; waiting threads are notified of each change.
     private ProcessState status = new ProcessState.Stopped();
-    private Optional<Held> process = Optional.empty();
+    private Optional<ManagedProcess> process = Optional.empty();
     private Optional<PauseGuard> guard = Optional.empty();
-    private boolean asked;
+    private boolean isStopRequested;
     private boolean retired;
 
     private volatile boolean listening;
@@ -44,9 +44,9 @@ final class NodeProcess {
      *
      * @param child present if this JVM started the process, and empty if it was adopted
      */
-    private record Held(ProcessHandle handle, Optional<Process> child) {
+    private record ManagedProcess(ProcessHandle handle, Optional<Process> child) {
         OptionalInt exitCode() {
-            return child.map(ended -> OptionalInt.of(ended.exitValue())).orElseGet(OptionalInt::empty);
+            return child.map(exited -> OptionalInt.of(exited.exitValue())).orElseGet(OptionalInt::empty);
         }
     }
 
@@ -82,7 +82,7 @@ final class NodeProcess {
     }
 
     /** Explains to the user why the member is not ready. Empty if it is ready or paused. */
-    Optional<String> whyItDoesNotServe() {
+    Optional<String> notReadyReason() {
         return switch (status()) {
             case ProcessState.Running _, ProcessState.Paused _ -> Optional.empty();
             case ProcessState.Starting _ ->
@@ -105,9 +105,9 @@ final class NodeProcess {
             return;
         }
         listening = false;
-        Optional<Refusal> obstacle = PeerPort.obstacle(member);
-        if (obstacle.isPresent()) {
-            fail(ProcessState.Failed.notStarted(obstacle.get()));
+        Optional<ClusterRejection> blocker = PeerPort.blocker(member);
+        if (blocker.isPresent()) {
+            fail(ProcessState.Failed.notStarted(blocker.get()));
             return;
         }
         Process started;
@@ -122,17 +122,17 @@ final class NodeProcess {
                     OptionalInt.of(ProcessState.Failed.NOT_STARTED), List.of(ClusterException.reason(e))));
             return;
         }
-        asked = false;
-        hold(new Held(started.toHandle(), Optional.of(started)));
+        isStopRequested = false;
+        hold(new ManagedProcess(started.toHandle(), Optional.of(started)));
         events.accept(new ClusterEvent.ProcessStarted(member.name(), started.pid()));
     }
 
     /** Adopts a process that a previous owner left running. */
     synchronized void adopt(ProcessHandle found) {
-        asked = false;
-        hold(new Held(found, Optional.empty()));
+        isStopRequested = false;
+        hold(new ManagedProcess(found, Optional.empty()));
         if (Signals.isPaused(found.pid())) {
-            become(new ProcessState.Paused(found.pid()));
+            setStatus(new ProcessState.Paused(found.pid()));
         }
         events.accept(new ClusterEvent.ProcessFound(member.name(), found.pid()));
     }
@@ -148,31 +148,31 @@ final class NodeProcess {
 
     /** Stops the process gracefully, kills it after the deadline, and waits for it to exit. */
     void stop(Duration deadline) throws InterruptedException {
-        Optional<Held> running = ask();
+        Optional<ManagedProcess> running = markStopRequested();
         if (running.isEmpty()) {
             return;
         }
-        Held ending = running.get();
-        boolean isWilling = !isPaused() && askToEnd(ending);
-        if (!isWilling || !isOver(ending.handle(), deadline)) {
+        ManagedProcess ending = running.get();
+        boolean isGraceful = !isPaused() && requestExit(ending);
+        if (!isGraceful || !exitsWithin(ending.handle(), deadline)) {
             ending.handle().destroyForcibly();
         }
-        awaitEnd(ending);
+        awaitExit(ending);
     }
 
     /** Waits for a removed member to exit on its own. Stops it after the deadline, or immediately if it is paused. */
     void leave(Duration deadline) throws InterruptedException {
-        Optional<Held> running = ask();
+        Optional<ManagedProcess> running = markStopRequested();
         if (running.isPresent() && !isPaused()) {
-            var _ = isOver(running.get().handle(), deadline);
+            var _ = exitsWithin(running.get().handle(), deadline);
         }
         stop(deadline);
     }
 
     /** Rotates the log of a long-running process if it is too large. */
-    void keepLogSmall() {
+    void rotateLog() {
         try {
-            log.keepSmall();
+            log.rotateIfLarge();
         } catch (IOException _) {
             // The disk is full; the next call tries again.
         }
@@ -180,10 +180,10 @@ final class NodeProcess {
 
     /** Kills the process and waits for it to exit. */
     void kill() throws InterruptedException {
-        Optional<Held> running = current();
+        Optional<ManagedProcess> running = current();
         if (running.isPresent()) {
             running.get().handle().destroyForcibly();
-            awaitEnd(running.get());
+            awaitExit(running.get());
         }
     }
 
@@ -197,11 +197,11 @@ final class NodeProcess {
         Signals.pause(pid);
         unguard();
         try {
-            guard = Optional.of(PauseGuard.over(pid, command.stay()));
+            guard = Optional.of(PauseGuard.over(pid, command.detachedMarker()));
         } catch (IOException _) {
             // If this process is killed, the next owner kills the paused member.
         }
-        become(new ProcessState.Paused(pid));
+        setStatus(new ProcessState.Paused(pid));
         events.accept(new ClusterEvent.Paused(member.name()));
     }
 
@@ -211,7 +211,7 @@ final class NodeProcess {
      * @throws ClusterException if the process is not running
      */
     void resume() throws ClusterException, InterruptedException {
-        Held resumed;
+        ManagedProcess resumed;
         synchronized (this) {
             resumed = running();
             Signals.resume(resumed.handle().pid());
@@ -219,31 +219,31 @@ final class NodeProcess {
             if (!(status instanceof ProcessState.Paused)) {
                 return;
             }
-            become(new ProcessState.Starting(resumed.handle().pid()));
+            setStatus(new ProcessState.Starting(resumed.handle().pid()));
             events.accept(new ClusterEvent.Resumed(member.name()));
         }
         startFollowing(resumed, true);
     }
 
     /** Requests a graceful exit. Returns false if there is no way to deliver the request. */
-    private static boolean askToEnd(Held ending) {
-        boolean hears = false;
+    private static boolean requestExit(ManagedProcess ending) {
+        boolean isDelivered = false;
         if (ending.child().isPresent()) {
             try {
                 ending.child().get().getOutputStream().close();
-                hears = true;
+                isDelivered = true;
             } catch (IOException _) {
                 // The process has just exited.
             }
         }
         if (ending.handle().supportsNormalTermination()) {
             ending.handle().destroy();
-            hears = true;
+            isDelivered = true;
         }
-        return hears;
+        return isDelivered;
     }
 
-    private Held running() throws ClusterException {
+    private ManagedProcess running() throws ClusterException {
         return process.orElseThrow(() ->
                 new ClusterException(member.name() + " is not running: start it with 'start " + member.name() + "'"));
     }
@@ -274,23 +274,23 @@ final class NodeProcess {
         return status instanceof ProcessState.Paused;
     }
 
-    private synchronized Optional<Held> current() {
+    private synchronized Optional<ManagedProcess> current() {
         return process;
     }
 
-    private synchronized Optional<Held> ask() {
-        asked = true;
+    private synchronized Optional<ManagedProcess> markStopRequested() {
+        isStopRequested = true;
         return process;
     }
 
     /** Waits for this particular process to exit; another thread may start its successor immediately. */
-    private synchronized void awaitEnd(Held ending) throws InterruptedException {
+    private synchronized void awaitExit(ManagedProcess ending) throws InterruptedException {
         while (process.filter(ending::equals).isPresent()) {
             wait();
         }
     }
 
-    private static boolean isOver(ProcessHandle ending, Duration deadline) throws InterruptedException {
+    private static boolean exitsWithin(ProcessHandle ending, Duration deadline) throws InterruptedException {
         try {
             ending.onExit().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return true;
@@ -301,19 +301,19 @@ final class NodeProcess {
         }
     }
 
-    private synchronized void hold(Held held) {
-        process = Optional.of(held);
-        become(new ProcessState.Starting(held.handle().pid()));
-        startFollowing(held, false);
+    private synchronized void hold(ManagedProcess managed) {
+        process = Optional.of(managed);
+        setStatus(new ProcessState.Starting(managed.handle().pid()));
+        startFollowing(managed, false);
         // Prefer the child's future, because the handle's may complete before the exit status is available.
-        CompletableFuture<?> end = held.child().isPresent()
-                ? held.child().get().onExit()
-                : held.handle().onExit();
-        var _ = end.thenRun(() -> ended(held));
+        CompletableFuture<?> end = managed.child().isPresent()
+                ? managed.child().get().onExit()
+                : managed.handle().onExit();
+        var _ = end.thenRun(() -> exited(managed));
     }
 
-    private void startFollowing(Held held, boolean listens) {
-        Thread.ofVirtual().name("health-" + member.name()).start(() -> follow(held.handle(), listens));
+    private void startFollowing(ManagedProcess managed, boolean listens) {
+        Thread.ofVirtual().name("health-" + member.name()).start(() -> follow(managed.handle(), listens));
     }
 
     /**
@@ -326,11 +326,11 @@ final class NodeProcess {
             // Poll the version first, because the health check waits for a leader.
             if (listens) {
                 listening = true;
-            } else if (awaitYes(watched, this::answers)) {
+            } else if (pollUntil(watched, this::responds)) {
                 listening = true;
                 events.accept(new ClusterEvent.Listening(member.name(), member.endpoint()));
             }
-            if (awaitYes(watched, this::isHealthy) && serves(watched)) {
+            if (pollUntil(watched, this::isHealthy) && markReady(watched)) {
                 events.accept(new ClusterEvent.Ready(member.name(), member.endpoint()));
             }
         } catch (InterruptedException e) {
@@ -339,7 +339,7 @@ final class NodeProcess {
         }
     }
 
-    private boolean answers() throws EtcdException, InterruptedException {
+    private boolean responds() throws EtcdException, InterruptedException {
         health.version();
         return true;
     }
@@ -349,33 +349,33 @@ final class NodeProcess {
     }
 
     @FunctionalInterface
-    private interface Question {
-        boolean isYes() throws EtcdException, InterruptedException;
+    private interface Probe {
+        boolean succeeds() throws EtcdException, InterruptedException;
     }
 
     /** Polls until the probe succeeds. Returns false if the process exits or is retired first. */
-    private boolean awaitYes(ProcessHandle watched, Question question) throws InterruptedException {
+    private boolean pollUntil(ProcessHandle watched, Probe probe) throws InterruptedException {
         while (watched.isAlive() && !isRetired()) {
             try {
-                if (question.isYes()) {
+                if (probe.succeeds()) {
                     return true;
                 }
             } catch (EtcdException _) {
                 // The member is not listening yet, or is too busy.
             }
-            if (isOver(watched, HEALTH_PAUSE)) {
+            if (exitsWithin(watched, HEALTH_PAUSE)) {
                 return false;
             }
         }
         return false;
     }
 
-    private synchronized boolean serves(ProcessHandle watched) {
+    private synchronized boolean markReady(ProcessHandle watched) {
         boolean isStarting = status instanceof ProcessState.Starting;
-        if (!watched.isAlive() || asked || !isStarting) {
+        if (!watched.isAlive() || isStopRequested || !isStarting) {
             return false;
         }
-        become(new ProcessState.Running(watched.pid()));
+        setStatus(new ProcessState.Running(watched.pid()));
         return true;
     }
 
@@ -384,23 +384,23 @@ final class NodeProcess {
         guard = Optional.empty();
     }
 
-    private synchronized void ended(Held held) {
+    private synchronized void exited(ManagedProcess managed) {
         unguard();
         process = Optional.empty();
-        if (asked) {
-            become(new ProcessState.Stopped());
+        if (isStopRequested) {
+            setStatus(new ProcessState.Stopped());
             events.accept(new ClusterEvent.Stopped(member.name()));
         } else {
-            fail(new ProcessState.Failed(held.exitCode(), log.lastLines()));
+            fail(new ProcessState.Failed(managed.exitCode(), log.lastLines()));
         }
     }
 
     private void fail(ProcessState.Failed failed) {
-        become(failed);
+        setStatus(failed);
         events.accept(new ClusterEvent.Died(member.name(), failed.exitCode(), failed.lastLogLines()));
     }
 
-    private synchronized void become(ProcessState next) {
+    private synchronized void setStatus(ProcessState next) {
         status = next;
         notifyAll();
     }

@@ -24,19 +24,19 @@ record OwnerLink(int port, String secret) {
     private static final Duration GREETING_DEADLINE = Duration.ofSeconds(2);
 
     /** Enough for a start command, which waits until the member is ready, on a slow, busy machine. */
-    private static final Duration ANSWER_DEADLINE = Duration.ofMinutes(3);
+    private static final Duration RESPONSE_DEADLINE = Duration.ofMinutes(3);
 
     /**
      * Finds the cluster's owner, if any. The port is probed, because a killed owner leaves its file behind and another
      * program may now use the port. A live owner that is too busy to respond still counts.
      */
     static Optional<OwnerLink> find(ClusterFiles files) {
-        return read(files).filter(link -> link.isHeard(files));
+        return read(files).filter(link -> link.isAlive(files));
     }
 
     private static Optional<OwnerLink> read(ClusterFiles files) {
         try {
-            String[] words = Files.readString(files.orders()).trim().split(" ", -1);
+            String[] words = Files.readString(files.commandPortFile()).trim().split(" ", -1);
             return words.length == 2
                     ? Optional.of(new OwnerLink(Integer.parseInt(words[0]), words[1]))
                     : Optional.empty();
@@ -49,11 +49,11 @@ record OwnerLink(int port, String secret) {
         return find(files).isPresent();
     }
 
-    private boolean isHeard(ClusterFiles files) {
+    private boolean isAlive(ClusterFiles files) {
         try (Socket socket = new Socket()) {
             connect(socket, GREETING_DEADLINE);
-            String answer = ask(socket, secret + " " + OwnerPort.GREETING + "\n");
-            return answer.startsWith(OwnerPort.OK.trim());
+            String response = exchange(socket, secret + " " + OwnerPort.GREETING + "\n");
+            return response.startsWith(OwnerPort.OK.trim());
         } catch (SocketTimeoutException _) {
             // Either the owner is paused, or it was killed and an unresponsive program now uses its port.
             return files.ownerPid().stream()
@@ -69,16 +69,16 @@ record OwnerLink(int port, String secret) {
      * @return the result, or empty if no owner is listening
      * @throws ClusterException with the owner's error message if the command fails
      */
-    Optional<String> give(Order order) throws ClusterException {
+    Optional<String> send(ClusterCommand command) throws ClusterException {
         try (Socket socket = new Socket()) {
-            connect(socket, ANSWER_DEADLINE);
-            String answer = ask(socket, secret + " " + OrderText.format(order) + "\n");
-            if (answer.startsWith(OwnerPort.OK)) {
-                return Optional.of(answer.substring(OwnerPort.OK.length()));
+            connect(socket, RESPONSE_DEADLINE);
+            String response = exchange(socket, secret + " " + CommandCodec.format(command) + "\n");
+            if (response.startsWith(OwnerPort.OK)) {
+                return Optional.of(response.substring(OwnerPort.OK.length()));
             }
             throw new ClusterException(
-                    answer.startsWith(OwnerPort.ERROR)
-                            ? answer.substring(OwnerPort.ERROR.length())
+                    response.startsWith(OwnerPort.ERROR)
+                            ? response.substring(OwnerPort.ERROR.length())
                             : "the process that owns the cluster exited before it completed the command");
         } catch (java.net.ConnectException _) {
             return Optional.empty();
@@ -87,13 +87,13 @@ record OwnerLink(int port, String secret) {
         }
     }
 
-    private void connect(Socket socket, Duration answerDeadline) throws IOException {
+    private void connect(Socket socket, Duration responseDeadline) throws IOException {
         socket.connect(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) CONNECT_DEADLINE.toMillis());
-        socket.setSoTimeout((int) answerDeadline.toMillis());
+        socket.setSoTimeout((int) responseDeadline.toMillis());
     }
 
-    private static String ask(Socket socket, String line) throws IOException {
+    private static String exchange(Socket socket, String line) throws IOException {
         socket.getOutputStream().write(line.getBytes(StandardCharsets.UTF_8));
         return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
     }

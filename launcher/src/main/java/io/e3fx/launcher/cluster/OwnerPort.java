@@ -35,33 +35,33 @@ final class OwnerPort implements AutoCloseable {
     private static final Duration REQUEST_DEADLINE = Duration.ofSeconds(5);
 
     /** How long closing waits for commands in progress before abandoning them. */
-    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     /** Longer than any valid command. */
-    private static final int MOST_LINE_CHARACTERS = 1024;
+    private static final int MAX_LINE_CHARACTERS = 1024;
 
     /** The maximum number of concurrent commands. Further connections are closed. */
-    private static final int MOST_AT_ONCE = 16;
+    private static final int MAX_CONCURRENT_COMMANDS = 16;
 
     private final ClusterFiles files;
-    private final Order.Receiver receiver;
+    private final ClusterCommand.Receiver receiver;
     private final String secret;
-    private final Semaphore free = new Semaphore(MOST_AT_ONCE);
+    private final Semaphore free = new Semaphore(MAX_CONCURRENT_COMMANDS);
     private final ServerSocket socket;
     private final Thread listener = Thread.ofVirtual().name("orders").unstarted(this::listen);
 
     /** Binds the port. Commands are accepted after {@link #open}. */
-    OwnerPort(ClusterFiles files, Order.Receiver receiver) throws IOException {
+    OwnerPort(ClusterFiles files, ClusterCommand.Receiver receiver) throws IOException {
         this.files = files;
         this.receiver = receiver;
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
         this.secret = HexFormat.of().formatHex(random);
-        this.socket = new ServerSocket(0, MOST_AT_ONCE, InetAddress.ofLiteral("127.0.0.1"));
+        this.socket = new ServerSocket(0, MAX_CONCURRENT_COMMANDS, InetAddress.ofLiteral("127.0.0.1"));
     }
 
     void open() throws IOException {
-        AtomicFile.writeSecret(files.orders(), socket.getLocalPort() + " " + secret + "\n");
+        AtomicFile.writeSecret(files.commandPortFile(), socket.getLocalPort() + " " + secret + "\n");
         listener.start();
     }
 
@@ -69,14 +69,14 @@ final class OwnerPort implements AutoCloseable {
     @Override
     public void close() {
         try {
-            Files.deleteIfExists(files.orders());
+            Files.deleteIfExists(files.commandPortFile());
             socket.close();
             if (listener.getState() != Thread.State.NEW) {
                 // The port is released only when the listening thread returns from accept().
-                var _ = listener.join(LAST_ANSWERS);
+                var _ = listener.join(DRAIN_TIMEOUT);
             }
-            if (free.tryAcquire(MOST_AT_ONCE, LAST_ANSWERS.toMillis(), TimeUnit.MILLISECONDS)) {
-                free.release(MOST_AT_ONCE);
+            if (free.tryAcquire(MAX_CONCURRENT_COMMANDS, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                free.release(MAX_CONCURRENT_COMMANDS);
             }
         } catch (IOException _) {
             // The next owner overwrites the file.
@@ -104,9 +104,9 @@ final class OwnerPort implements AutoCloseable {
         try (connection) {
             connection.setSoTimeout((int) REQUEST_DEADLINE.toMillis());
             String line = line(connection);
-            String answer = isOurs(line) ? answer(line.substring(secret.length() + 1)) : ERROR + "no";
-            String answerLine = answer.replace('\n', ' ') + "\n";
-            connection.getOutputStream().write(answerLine.getBytes(StandardCharsets.UTF_8));
+            String response = isAuthenticated(line) ? response(line.substring(secret.length() + 1)) : ERROR + "no";
+            String responseLine = response.replace('\n', ' ') + "\n";
+            connection.getOutputStream().write(responseLine.getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
             // The client has disconnected.
         } finally {
@@ -119,7 +119,7 @@ final class OwnerPort implements AutoCloseable {
                 new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) {
-            if (line.length() == MOST_LINE_CHARACTERS) {
+            if (line.length() == MAX_LINE_CHARACTERS) {
                 throw new IOException("the command is too long");
             }
             line.append((char) c);
@@ -127,7 +127,7 @@ final class OwnerPort implements AutoCloseable {
         return line.toString();
     }
 
-    private boolean isOurs(String line) {
+    private boolean isAuthenticated(String line) {
         int end = line.indexOf(' ');
         return end > 0
                 && MessageDigest.isEqual(
@@ -135,9 +135,9 @@ final class OwnerPort implements AutoCloseable {
                         secret.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String answer(String words) {
+    private String response(String words) {
         try {
-            return OK + (words.equals(GREETING) ? GREETING : receiver.carryOut(OrderText.parse(words)));
+            return OK + (words.equals(GREETING) ? GREETING : receiver.executeCommand(CommandCodec.parse(words)));
         } catch (ClusterException | RuntimeException e) {
             return ERROR + (e.getMessage() == null ? e.toString() : e.getMessage());
         } catch (InterruptedException e) {

@@ -23,12 +23,12 @@ final class PauseGuard implements AutoCloseable {
     /**
      * Starts guarding the process.
      *
-     * @param stay the detached marker; while it exists, a paused member remains paused
+     * @param detachedMarker the detached marker; while it exists, a paused member remains paused
      * @throws IOException if the shell cannot be started
      */
-    static PauseGuard over(long pid, Path stay) throws IOException {
-        List<String> command = new ArrayList<>(DetachedProcess.awayFrom());
-        command.addAll(List.of("sh", "-c", SCRIPT, "e3fx-paused", Long.toString(pid), stay.toString()));
+    static PauseGuard over(long pid, Path detachedMarker) throws IOException {
+        List<String> command = new ArrayList<>(DetachedProcess.commandPrefix());
+        command.addAll(List.of("sh", "-c", SCRIPT, "e3fx-paused", Long.toString(pid), detachedMarker.toString()));
         return new PauseGuard(new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

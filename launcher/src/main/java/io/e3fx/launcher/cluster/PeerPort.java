@@ -9,7 +9,7 @@ final class PeerPort {
     private PeerPort() {}
 
     /** Returns why a stopped member cannot bind its peer port, or empty if the port is free. */
-    static Optional<Refusal> obstacle(MemberLayout member) {
+    static Optional<ClusterRejection> blocker(MemberLayout member) {
         int port = member.ports().peerPort();
         PortProbe probe = PortProbe.ofLoopback();
         if (probe.isFree(port)) {
@@ -17,9 +17,9 @@ final class PeerPort {
         }
         // Older versions or manual edits may have assigned one port to two clusters.
         Optional<String> cluster = neighbour(member, port);
-        return Optional.of(cluster.map(name -> Refusal.of(Refusal.Reason.PEER_PORT_OF_OTHER, port, name))
-                .orElseGet(() -> Refusal.of(
-                        Refusal.Reason.PEER_PORT, port, probe.holder(port).orElse("another program"))));
+        return Optional.of(cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name))
+                .orElseGet(() -> ClusterRejection.of(
+                        ClusterRejection.Reason.PEER_PORT, port, probe.holder(port).orElse("another program"))));
     }
 
     private static Optional<String> neighbour(MemberLayout member, int port) {

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cluster;
 import java.util.NoSuchElementException;
 import io.e3fx.launcher.cluster.ClusterEvent.PortShifted;
 import io.e3fx.launcher.cluster.ClusterEvent.PortUse;
-import io.e3fx.launcher.cluster.ClusterEvent.PortsOfOther;
+import io.e3fx.launcher.cluster.ClusterEvent.PortsOwnedByOtherCluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +49,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
     }
 
     /** Assigns ports to a new cluster, skipping those that are in use or belong to another cluster. */
-    static PortPlan founding(SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
+    static PortPlan bootstrapping(SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
         Planner planner = new Planner(probe, otherPorts, wanted);
         for (Map.Entry<String, MemberPorts> member : wanted.entrySet()) {
@@ -71,25 +71,25 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
     static PortPlan restarting(
             ClusterRecord cluster, Collection<String> starting, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
-        SequencedMap<String, MemberPorts> remembered = cluster.ports();
+        SequencedMap<String, MemberPorts> stored = cluster.ports();
         Planner planner = new Planner(probe, otherPorts, cluster);
-        SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>(remembered);
+        SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>(stored);
         for (String member : starting) {
-            MemberPorts had = ports(remembered, member);
-            if (!probe.isFree(had.peerPort())) {
+            MemberPorts current = ports(stored, member);
+            if (!probe.isFree(current.peerPort())) {
                 continue; // The member cannot start, see PeerPort.
             }
-            int own = cluster.entry(member).ownClientPort();
-            int clientPort = own != had.clientPort() && planner.isFreeForAll(own)
+            int own = cluster.entry(member).preferredClientPort();
+            int clientPort = own != current.clientPort() && planner.isFreeForAll(own)
                     ? own
-                    : planner.keep(member, PortUse.CLIENT, had.clientPort());
-            ports.put(member, new MemberPorts(clientPort, had.peerPort()));
+                    : planner.keep(member, PortUse.CLIENT, current.clientPort());
+            ports.put(member, new MemberPorts(clientPort, current.peerPort()));
         }
         return planner.plan(ports);
     }
 
-    private static MemberPorts ports(Map<String, MemberPorts> remembered, String member) {
-        return Optional.ofNullable(remembered.get(member)).orElseThrow();
+    private static MemberPorts ports(Map<String, MemberPorts> stored, String member) {
+        return Optional.ofNullable(stored.get(member)).orElseThrow();
     }
 
     /**
@@ -97,7 +97,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
      */
     static PortPlan joining(ClusterRecord cluster, String name, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
-        MemberPorts wanted = ClusterSpec.wantedBeside(cluster.ports(), name);
+        MemberPorts wanted = ClusterSpec.portsForNewMember(cluster.ports(), name);
         Planner planner = new Planner(probe, otherPorts, cluster);
         int clientPort = planner.chooseNew(name, PortUse.CLIENT, wanted.clientPort());
         int peerPort = planner.chooseNew(name, PortUse.PEER, wanted.peerPort());
@@ -146,7 +146,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         /** Creates a planner for an existing cluster. Its current and preferred ports are never used as fallbacks. */
         Planner(PortProbe probe, OtherClusterPorts otherPorts, ClusterRecord cluster) {
             this(probe, otherPorts, cluster.ports());
-            cluster.members().forEach(member -> taken.add(member.ownClientPort()));
+            cluster.members().forEach(member -> taken.add(member.preferredClientPort()));
         }
 
         int choose(String member, PortUse use, int wanted) throws ClusterException {
@@ -154,8 +154,8 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         }
 
         /** Keeps a port that the member has, or takes the next one when it is busy. */
-        int keep(String member, PortUse use, int had) throws ClusterException {
-            return probe.isFree(had) ? had : next(member, use, had);
+        int keep(String member, PortUse use, int current) throws ClusterException {
+            return probe.isFree(current) ? current : next(member, use, current);
         }
 
         /** Chooses a port that no member has. */
@@ -164,13 +164,13 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
         }
 
         /** The plan, with one event for all ports that belong to other clusters. */
-        PortPlan plan(SequencedMap<String, MemberPorts> chosen) {
-            List<ClusterEvent> told = new ArrayList<>(shifts);
-            others.ifPresent(port -> told.addFirst(new PortsOfOther(
+        PortPlan plan(SequencedMap<String, MemberPorts> assigned) {
+            List<ClusterEvent> events = new ArrayList<>(shifts);
+            others.ifPresent(port -> events.addFirst(new PortsOwnedByOtherCluster(
                     port,
                     otherPorts.owner(port).orElseThrow(),
-                    chosen.values().stream().map(MemberPorts::clientPort).toList())));
-            return new PortPlan(chosen, told);
+                    assigned.values().stream().map(MemberPorts::clientPort).toList())));
+            return new PortPlan(assigned, events);
         }
 
         private boolean isFreeForAll(int port) {
@@ -182,7 +182,7 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
             for (int candidate : candidates) {
                 if (!taken.contains(candidate) && isFreeForAll(candidate)) {
                     taken.add(candidate);
-                    tell(member, use, wanted, candidate);
+                    reportShift(member, use, wanted, candidate);
                     return candidate;
                 }
             }
@@ -194,9 +194,9 @@ record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEvent> shif
                     + (isCrowded ? ", or delete a cluster with 'e3fx reset NAME --forget'" : ""));
         }
 
-        private void tell(String member, PortUse use, int wanted, int chosen) {
+        private void reportShift(String member, PortUse use, int wanted, int assigned) {
             if (otherPorts.owner(wanted).isEmpty()) {
-                shifts.add(new PortShifted(member, use, wanted, chosen, probe.holder(wanted)));
+                shifts.add(new PortShifted(member, use, wanted, assigned, probe.holder(wanted)));
             } else if (others.isEmpty()) {
                 others = Optional.of(wanted);
             }

@@ -23,7 +23,7 @@ interface PortProbe {
         return new PortProbe() {
             @Override
             public boolean isFree(int port) {
-                return !answers(port) && canBind(port);
+                return !acceptsConnections(port) && canBind(port);
             }
 
             @Override
@@ -37,7 +37,7 @@ interface PortProbe {
      * Returns whether the port accepts connections. Some systems let two processes bind the same port, so a successful
      * bind does not prove that it is free.
      */
-    private static boolean answers(int port) {
+    private static boolean acceptsConnections(int port) {
         final int timeoutMillis = 200;
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), timeoutMillis);

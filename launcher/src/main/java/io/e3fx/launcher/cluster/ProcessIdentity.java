@@ -7,9 +7,9 @@ import java.util.Optional;
  * Distinguishes a process from a later one that reuses its PID. Immutable.
  *
  * @param startedAt the start time in millisecond precision; the reported value changes if the system clock is adjusted
- * @param birth a start time that is independent of the clock, if available; see {@link ProcessBirth}
+ * @param startTime a start time that is independent of the clock, if available; see {@link ProcessStartTime}
  */
-record ProcessIdentity(long pid, Instant startedAt, Optional<String> birth) {
+record ProcessIdentity(long pid, Instant startedAt, Optional<String> startTime) {
 
     ProcessIdentity {
         startedAt = Instant.ofEpochMilli(startedAt.toEpochMilli());
@@ -18,15 +18,15 @@ record ProcessIdentity(long pid, Instant startedAt, Optional<String> birth) {
     /** Returns the identity of a running process. An unknown start time is recorded as the epoch. */
     static ProcessIdentity of(ProcessHandle process) {
         return new ProcessIdentity(
-                process.pid(), process.info().startInstant().orElse(Instant.EPOCH), ProcessBirth.of(process.pid()));
+                process.pid(), process.info().startInstant().orElse(Instant.EPOCH), ProcessStartTime.of(process.pid()));
     }
 
     /** The process, if it still runs. */
     Optional<ProcessHandle> find() {
-        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> isThatOf(of(process)));
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> matches(of(process)));
     }
 
-    private boolean isThatOf(ProcessIdentity now) {
-        return birth.isPresent() ? birth.equals(now.birth) : startedAt.equals(now.startedAt);
+    private boolean matches(ProcessIdentity now) {
+        return startTime.isPresent() ? startTime.equals(now.startTime) : startedAt.equals(now.startedAt);
     }
 }

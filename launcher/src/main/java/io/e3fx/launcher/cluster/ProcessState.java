@@ -41,16 +41,16 @@ public sealed interface ProcessState {
      *
      * @param exitCode the exit status, which on POSIX systems is 128 plus the signal number after a signal; empty if
      *     another owner started the process
-     * @param obstacle the reason why the process could not be started, if known
+     * @param blocker the reason why the process could not be started, if known
      */
-    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<Refusal> obstacle) implements ProcessState {
+    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker) implements ProcessState {
         /** The exit status that shells use for a process that could not be started. */
         static final int NOT_STARTED = 127;
 
         private static final int KILLED = 137;
 
         /** Marks a line of a member's everyday life. */
-        private static final String NEWS = " INFO ";
+        private static final String INFO_LEVEL = " INFO ";
 
         public Failed {
             lastLogLines = List.copyOf(lastLogLines);
@@ -60,21 +60,21 @@ public sealed interface ProcessState {
             this(exitCode, lastLogLines, Optional.empty());
         }
 
-        static Failed notStarted(Refusal obstacle) {
-            return new Failed(OptionalInt.of(NOT_STARTED), List.of(obstacle.sentence()), Optional.of(obstacle));
+        static Failed notStarted(ClusterRejection blocker) {
+            return new Failed(OptionalInt.of(NOT_STARTED), List.of(blocker.message()), Optional.of(blocker));
         }
 
         /** Describes the failure of the named member, including the cause if known. */
-        public String sentence(String member) {
+        public String message(String member) {
             return member + " " + end(exitCode)
-                    + lastWords().map(line -> ": " + line).orElse("");
+                    + failureMessage().map(line -> ": " + line).orElse("");
         }
 
         /** Returns the log line that explains the exit. Empty if the process was killed or logged no cause. */
-        public Optional<String> lastWords() {
+        public Optional<String> failureMessage() {
             return exitCode.equals(OptionalInt.of(KILLED)) || lastLogLines.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(lastLogLines.getLast()).filter(line -> !line.contains(NEWS));
+                    : Optional.of(lastLogLines.getLast()).filter(line -> !line.contains(INFO_LEVEL));
         }
 
         /** How a process ended, to be put behind its member's name. */
@@ -91,7 +91,7 @@ public sealed interface ProcessState {
 
         /** Describes the failure in one line that includes the path of the member's log. */
         String explain(MemberLayout member) {
-            return sentence(member.name()) + " (log: " + member.logFile() + ")";
+            return message(member.name()) + " (log: " + member.logFile() + ")";
         }
     }
 }

@@ -21,21 +21,21 @@ record ProcessTable(SequencedMap<String, Run> runs) {
     /**
      * One process of a member.
      *
-     * @param end how the process exited, if an owner observed that
+     * @param exit how the process exited, if an owner observed that
      */
-    record Run(ProcessIdentity process, Optional<End> end) {}
+    record Run(ProcessIdentity process, Optional<Exit> exit) {}
 
     /**
      * How a process exited.
      *
-     * @param isAsked whether an owner requested the exit
+     * @param isRequested whether an owner requested the exit
      * @param exitCode the exit status, if an owner observed it
-     * @param lastWords the log line that explains an unexpected exit
+     * @param failureMessage the log line that explains an unexpected exit
      */
-    record End(boolean isAsked, OptionalInt exitCode, Optional<String> lastWords) {
+    record Exit(boolean isRequested, OptionalInt exitCode, Optional<String> failureMessage) {
 
-        End(boolean isAsked, OptionalInt exitCode) {
-            this(isAsked, exitCode, Optional.empty());
+        Exit(boolean isRequested, OptionalInt exitCode) {
+            this(isRequested, exitCode, Optional.empty());
         }
     }
 
@@ -69,10 +69,10 @@ record ProcessTable(SequencedMap<String, Run> runs) {
         return JsonObject.EMPTY
                 .with("pid", run.process().pid())
                 .with("startedAtMillis", run.process().startedAt().toEpochMilli())
-                .with("birth", run.process().birth())
-                .with("asked", run.end().map(End::isAsked))
-                .with("exitCode", run.end().map(End::exitCode))
-                .with("lastWords", run.end().flatMap(End::lastWords))
+                .with("birth", run.process().startTime())
+                .with("asked", run.exit().map(Exit::isRequested))
+                .with("exitCode", run.exit().map(Exit::exitCode))
+                .with("lastWords", run.exit().flatMap(Exit::failureMessage))
                 .withoutNulls();
     }
 
@@ -98,6 +98,6 @@ record ProcessTable(SequencedMap<String, Run> runs) {
         return new Run(
                 new ProcessIdentity(pid, startedAt, json.get("birth", String.class)),
                 json.get("asked", Boolean.class)
-                        .map(isAsked -> new End(isAsked, exitCode, json.get("lastWords", String.class))));
+                        .map(isRequested -> new Exit(isRequested, exitCode, json.get("lastWords", String.class))));
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.files.AtomicFile;
-import io.e3fx.launcher.cluster.ProcessTable.End;
+import io.e3fx.launcher.cluster.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.ProcessTable.Run;
 import java.io.IOException;
 import java.util.Optional;
@@ -20,16 +20,16 @@ final class ProcessTableFile {
     }
 
     /** Records the start or exit of a process, and ignores other events. */
-    void note(ClusterEvent event) {
+    void onEvent(ClusterEvent event) {
         switch (event) {
-            case ClusterEvent.ProcessStarted(var member, var pid) -> began(member, pid);
-            case ClusterEvent.ProcessFound(var member, var pid) -> began(member, pid);
-            case ClusterEvent.Stopped(var member) -> ended(member, new End(true, OptionalInt.empty()));
+            case ClusterEvent.ProcessStarted(var member, var pid) -> started(member, pid);
+            case ClusterEvent.ProcessFound(var member, var pid) -> started(member, pid);
+            case ClusterEvent.Stopped(var member) -> exited(member, new Exit(true, OptionalInt.empty()));
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
-                ended(member, new End(false, exitCode, new ProcessState.Failed(exitCode, lastLogLines).lastWords()));
+                exited(member, new Exit(false, exitCode, new ProcessState.Failed(exitCode, lastLogLines).failureMessage()));
             case ClusterEvent.PortShifted _,
-                    ClusterEvent.PortsOfOther _,
-                    ClusterEvent.PortsChosen _,
+                    ClusterEvent.PortsOwnedByOtherCluster _,
+                    ClusterEvent.PortsAssigned _,
                     ClusterEvent.Listening _,
                     ClusterEvent.StillStarting _,
                     ClusterEvent.Ready _,
@@ -55,20 +55,20 @@ final class ProcessTableFile {
     }
 
     synchronized void forget(String member) {
-        become(runs.without(member));
+        save(runs.without(member));
     }
 
-    private synchronized void began(String member, long pid) {
+    private synchronized void started(String member, long pid) {
         ProcessHandle.of(pid)
                 .map(ProcessIdentity::of)
-                .ifPresent(process -> become(runs.with(member, new Run(process, Optional.empty()))));
+                .ifPresent(process -> save(runs.with(member, new Run(process, Optional.empty()))));
     }
 
-    private synchronized void ended(String member, End end) {
-        runs.run(member).ifPresent(run -> become(runs.with(member, new Run(run.process(), Optional.of(end)))));
+    private synchronized void exited(String member, Exit end) {
+        runs.run(member).ifPresent(run -> save(runs.with(member, new Run(run.process(), Optional.of(end)))));
     }
 
-    private void become(ProcessTable next) {
+    private void save(ProcessTable next) {
         if (isClosed) {
             return;
         }

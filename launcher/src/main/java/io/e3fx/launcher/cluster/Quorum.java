@@ -4,13 +4,13 @@ package io.e3fx.launcher.cluster;
 public record Quorum(int members, int running) {
 
     /** Returns whether a majority of the members is running. */
-    public boolean isThere() {
+    public boolean hasMajority() {
         return running > members / 2;
     }
 
     /** Describes the quorum for the user, in one line. */
-    public String sentence() {
+    public String message() {
         String count = running + " of " + members + (members == 1 ? " member running" : " members running");
-        return isThere() ? count : count + "; without a quorum, reads and writes fail";
+        return hasMajority() ? count : count + "; without a quorum, reads and writes fail";
     }
 }

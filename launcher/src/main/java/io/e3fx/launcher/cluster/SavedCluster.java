@@ -25,16 +25,16 @@ import java.util.Optional;
  */
 public record SavedCluster(Path file) {
 
-    private static final byte[] WORD = "e3fx-snap".getBytes(US_ASCII);
+    private static final byte[] MAGIC = "e3fx-snap".getBytes(US_ASCII);
 
     /** The newest format version that members can read. */
-    private static final int NEWEST_FORM = 3;
+    private static final int NEWEST_FORMAT = 3;
 
     /** The overhead that a member counts for each version of a leased key, in addition to the key and value. */
     private static final int VERSION_BYTES = 184;
 
     private static final int DIGEST_BYTES = 32;
-    private static final int PIECE_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = 1 << 16;
 
     /**
      * Reads the whole file to check it, and chooses the memory of the members.
@@ -70,20 +70,20 @@ public record SavedCluster(Path file) {
 
     void checkSaveFile() throws ClusterException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] head = in.readNBytes(WORD.length + 1);
-            if (head.length <= WORD.length || !Arrays.equals(WORD, Arrays.copyOf(head, WORD.length))) {
+            byte[] head = in.readNBytes(MAGIC.length + 1);
+            if (head.length <= MAGIC.length || !Arrays.equals(MAGIC, Arrays.copyOf(head, MAGIC.length))) {
                 throw new ClusterException(file + " was not written by 'e3fx save'");
             }
-            if (head[WORD.length] > NEWEST_FORM) {
+            if (head[MAGIC.length] > NEWEST_FORMAT) {
                 throw new ClusterException(file + " was saved by a newer version of e3fx");
             }
             MessageDigest digest = Digests.sha256();
             digest.update(head);
             long left = Files.size(file) - head.length - DIGEST_BYTES;
             while (left > 0) {
-                byte[] piece = in.readNBytes((int) Math.min(left, PIECE_BYTES));
-                digest.update(piece);
-                left = piece.length == 0 ? 0 : left - piece.length;
+                byte[] chunk = in.readNBytes((int) Math.min(left, CHUNK_BYTES));
+                digest.update(chunk);
+                left = chunk.length == 0 ? 0 : left - chunk.length;
             }
             if (!MessageDigest.isEqual(digest.digest(), in.readNBytes(DIGEST_BYTES))) {
                 throw new ClusterException(file + " is corrupt");

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<ClusterEvent> events) {
 
     /** An effectively infinite deadline. */
-    static final Duration FOREVER = Duration.ofDays(365);
+    static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** How often members that are still starting are reported. Three members start sooner, even on a slow machine. */
-    private static final Duration NEWS_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
 
     StartWait {
         members = List.copyOf(members);
@@ -29,27 +29,27 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
     /**
      * Waits until no more members can become ready. Each member's status reports its result.
      *
-     * @param patience how long to wait for the remaining members once one is ready
+     * @param gracePeriod how long to wait for the remaining members once one is ready
      * @param deadline the overall timeout
      */
-    void await(Duration patience, Duration deadline) throws InterruptedException {
+    void await(Duration gracePeriod, Duration deadline) throws InterruptedException {
         long begin = System.nanoTime();
-        long news = begin + NEWS_INTERVAL.toNanos();
+        long nextReport = begin + REPORT_INTERVAL.toNanos();
         long end = begin + deadline.toNanos();
         boolean isServed = false;
         while (true) {
             List<NodeProcess> starting =
                     members.stream().filter(NodeProcess::isStarting).toList();
             long now = System.nanoTime();
-            if (starting.isEmpty() || now - end > 0 || isInVain(starting)) {
+            if (starting.isEmpty() || now - end > 0 || cannotBecomeReady(starting)) {
                 return;
             }
             if (!isServed && members.stream().anyMatch(NodeProcess::isServing)) {
                 isServed = true;
-                end = Math.min(end, now + patience.toNanos());
+                end = Math.min(end, now + gracePeriod.toNanos());
             }
-            if (now - news > 0) {
-                news = now + NEWS_INTERVAL.toNanos();
+            if (now - nextReport > 0) {
+                nextReport = now + REPORT_INTERVAL.toNanos();
                 starting.forEach(process -> events.accept(
                         new ClusterEvent.StillStarting(process.member().name())));
             }
@@ -61,7 +61,7 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
      * Returns true if there is no quorum and all starting members are listening. A member that is not listening yet is
      * still awaited, so that a failed start is reported.
      */
-    private boolean isInVain(List<NodeProcess> starting) {
-        return !quorum.get().isThere() && starting.stream().allMatch(NodeProcess::isListening);
+    private boolean cannotBecomeReady(List<NodeProcess> starting) {
+        return !quorum.get().hasMajority() && starting.stream().allMatch(NodeProcess::isListening);
     }
 }

@@ -66,7 +66,7 @@ public final class TemporaryCluster implements AutoCloseable {
     private static void requireReady(LocalCluster cluster) throws ClusterException {
         for (MemberLayout member : cluster.layout().members()) {
             if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
-                throw new ClusterException(failed.sentence(member.name()));
+                throw new ClusterException(failed.message(member.name()));
             }
         }
         if (!cluster.all().stream().allMatch(NodeProcess::isServing)) {

@@ -25,11 +25,11 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
     }
 
     /** Returns why the experiment must not run, if anything prevents it. The other methods assume that nothing does. */
-    Optional<Rejected> obstacle(Experiment experiment) {
-        List<String> silent =
+    Optional<Rejected> blocker(Experiment experiment) {
+        List<String> unresponsive =
                 names.stream().filter(name -> !statuses.containsKey(name)).toList();
-        if (!silent.isEmpty()) {
-            return Optional.of(new Rejected(Reason.UNHEALTHY, silent));
+        if (!unresponsive.isEmpty()) {
+            return Optional.of(new Rejected(Reason.UNHEALTHY, unresponsive));
         }
         Set<String> ids = statuses.values().stream().map(RaftStatus::memberId).collect(Collectors.toSet());
         if (!where(status -> !Set.copyOf(status.voterIds()).equals(ids)).isEmpty()) {
@@ -39,14 +39,14 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
             return Optional.of(new Rejected(Reason.UNHEALTHY, names));
         }
         RaftStatus leader = status(leader());
-        List<String> astray = where(status -> !status.leaderId().equals(leader.leaderId()));
-        if (!astray.isEmpty()) {
-            return Optional.of(new Rejected(Reason.UNHEALTHY, astray));
+        List<String> disagreeing = where(status -> !status.leaderId().equals(leader.leaderId()));
+        if (!disagreeing.isEmpty()) {
+            return Optional.of(new Rejected(Reason.UNHEALTHY, disagreeing));
         }
-        return experiment == Experiment.WIPE_AND_REJOIN ? obstacleToWipe() : Optional.empty();
+        return experiment == Experiment.WIPE_AND_REJOIN ? wipeBlocker() : Optional.empty();
     }
 
-    private Optional<Rejected> obstacleToWipe() {
+    private Optional<Rejected> wipeBlocker() {
         if (!status(leader()).learnerIds().isEmpty()) {
             return Optional.of(new Rejected(Reason.LEARNERS));
         }

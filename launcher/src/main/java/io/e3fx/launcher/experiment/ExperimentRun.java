@@ -82,14 +82,14 @@ public final class ExperimentRun {
     }
 
     private Outcome checkAndRun() throws ClusterException, InterruptedException {
-        ClusterStatus seen = cluster.look();
-        Optional<Outcome.Rejected> obstacle = Preflight.obstacle(cluster, seen);
-        if (obstacle.isPresent()) {
-            return obstacle.get();
+        ClusterStatus seen = cluster.readStatus();
+        Optional<Outcome.Rejected> blocker = Preflight.blocker(cluster, seen);
+        if (blocker.isPresent()) {
+            return blocker.get();
         }
         Baseline baseline = Preflight.baseline(experiment, seen.layout());
-        obstacle = baseline.obstacle(experiment);
-        return obstacle.isPresent() ? obstacle.get() : runAndHeal(seen.layout(), baseline);
+        blocker = baseline.blocker(experiment);
+        return blocker.isPresent() ? blocker.get() : runAndHeal(seen.layout(), baseline);
     }
 
     private Outcome runAndHeal(ClusterLayout layout, Baseline baseline) throws ClusterException, InterruptedException {

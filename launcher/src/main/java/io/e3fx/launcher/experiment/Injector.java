@@ -5,7 +5,7 @@ import io.e3fx.launcher.cluster.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.experiment.ExperimentEvent.Action;
 import io.e3fx.launcher.experiment.Progress.CancelledException;
 import java.time.Duration;
@@ -54,22 +54,22 @@ final class Injector {
     /** Returns the time at which the fault was requested. */
     Duration inject(Action action, String member) throws ClusterException, CancelledException, InterruptedException {
         progress.checkCancelled();
-        Order order = switch (action) {
-            case KILL -> new Order.Kill(member);
-            case STOP -> new Order.Stop(member);
-            case PARTITION -> new Order.Isolate(member, expiry);
-            case DELAY -> new Order.Slow(member, Experiment.DELAY, expiry);
-            case WIPE -> new Order.Wipe(member);
+        ClusterCommand command = switch (action) {
+            case KILL -> new ClusterCommand.Kill(member);
+            case STOP -> new ClusterCommand.Stop(member);
+            case PARTITION -> new ClusterCommand.Isolate(member, expiry);
+            case DELAY -> new ClusterCommand.Slow(member, Experiment.DELAY, expiry);
+            case WIPE -> new ClusterCommand.Wipe(member);
             case START, HEAL -> throw new IllegalArgumentException("not a fault: " + action);
         };
         boolean endsProcess = action == Action.KILL || action == Action.STOP;
-        if (endsProcess && cluster.look().keeping() == ClusterStatus.Keeping.OWNED) {
-            var _ = cluster.give(new Order.StartAfter(member, expiry), runtime);
+        if (endsProcess && cluster.readStatus().ownership() == ClusterStatus.Ownership.OWNED) {
+            var _ = cluster.execute(new ClusterCommand.StartAfter(member, expiry), runtime);
         }
         progress.acting(action, member);
         Duration at = progress.now();
         faults.put(member, new Fault(action, at));
-        var _ = cluster.give(order, runtime);
+        var _ = cluster.execute(command, runtime);
         return at;
     }
 
@@ -92,7 +92,7 @@ final class Injector {
             }
         });
         Set<String> undone = new HashSet<>();
-        try (Probes probes = new Probes(layout, Probes.QUICK)) {
+        try (Probes probes = new Probes(layout, Probes.SHORT_TIMEOUT)) {
             while (!faults.isEmpty()
                     && isClusterRunning()
                     && progress.since(start).compareTo(HEAL_DEADLINE) < 0) {
@@ -117,7 +117,7 @@ final class Injector {
 
     boolean isClusterRunning() {
         try {
-            return cluster.look().isRunning();
+            return cluster.readStatus().isRunning();
         } catch (ClusterException _) {
             return false;
         }
@@ -126,8 +126,8 @@ final class Injector {
     /** Both commands are idempotent. A start also completes a wipe that failed halfway. */
     private boolean undo(String member, Fault fault) throws InterruptedException {
         try {
-            var _ = cluster.give(
-                    needsStart(fault) ? new Order.Start(List.of(member)) : new Order.Heal(Optional.of(member)),
+            var _ = cluster.execute(
+                    needsStart(fault) ? new ClusterCommand.Start(List.of(member)) : new ClusterCommand.Heal(Optional.of(member)),
                     runtime);
             return true;
         } catch (ClusterException | NoSuchElementException _) {

@@ -27,7 +27,7 @@ final class Preflight {
     private Preflight() {}
 
     /** Checks the processes, injected faults and storage. */
-    static Optional<Rejected> obstacle(KnownCluster cluster, ClusterStatus seen) throws InterruptedException {
+    static Optional<Rejected> blocker(KnownCluster cluster, ClusterStatus seen) throws InterruptedException {
         if (!seen.isRunning()) {
             return Optional.of(new Rejected(Reason.NOT_RUNNING));
         }
@@ -36,7 +36,7 @@ final class Preflight {
         }
         List<String> down = new ArrayList<>();
         List<String> faulty = new ArrayList<>();
-        for (ClusterStatus.Sighted one : seen.members()) {
+        for (ClusterStatus.ObservedMember one : seen.members()) {
             if (!(one.state() instanceof ProcessState.Up)) {
                 down.add(one.member().name());
             } else if (new MemberAdmin(one.member(), ClientLimits.defaults())
@@ -65,7 +65,7 @@ final class Preflight {
     /** Commits a write through each member, and reads their statuses. */
     static Baseline baseline(Experiment experiment, ClusterLayout layout) throws InterruptedException {
         List<String> names = layout.members().stream().map(MemberLayout::name).toList();
-        try (Probes probes = new Probes(layout, Probes.PATIENT)) {
+        try (Probes probes = new Probes(layout, Probes.LONG_TIMEOUT)) {
             Baseline baseline = new Baseline(names, statuses(probes, names));
             for (int sample = 1; sample < MAX_SAMPLES && isBehind(baseline, experiment); sample++) {
                 // Sample the target first, so that the others have time to receive all of its entries.
@@ -78,7 +78,7 @@ final class Preflight {
     }
 
     private static boolean isBehind(Baseline baseline, Experiment experiment) {
-        return baseline.obstacle(experiment)
+        return baseline.blocker(experiment)
                 .filter(rejected -> rejected.reason() == Reason.NOT_REPLICATED)
                 .isPresent();
     }

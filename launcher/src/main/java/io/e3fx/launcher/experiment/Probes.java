@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.RaftStatus;
 import io.e3fx.launcher.client.v3.V3Client;
@@ -28,10 +28,10 @@ import java.util.Optional;
 final class Probes implements AutoCloseable {
 
     /** Four election timeouts of a local cluster. */
-    static final Duration QUICK = Duration.ofSeconds(2);
+    static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
     /** Longer than a member's own request timeout. */
-    static final Duration PATIENT = Duration.ofSeconds(10);
+    static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClusterLayout layout;
     private final ClientLimits limits;
@@ -96,9 +96,9 @@ final class Probes implements AutoCloseable {
         try (V3Client client = new V3Client(
                 List.of(layout.member(member).endpoint()),
                 ClientOptions.defaults().withLimits(limits))) {
-            var _ = client.calls().ask(V3Method.RANGE, range);
+            var _ = client.calls().call(V3Method.RANGE, range);
             return Optional.of(true);
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             return e.is(Reason.PERMISSION_DENIED) ? Optional.empty() : Optional.of(false);
         } catch (EtcdException _) {
             return Optional.of(false);

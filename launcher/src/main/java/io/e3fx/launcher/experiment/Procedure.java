@@ -26,8 +26,8 @@ final class Procedure implements AutoCloseable {
     private final Injector injector;
     private final Progress progress;
     private final Duration hold;
-    private final Probes quick;
-    private final Probes patient;
+    private final Probes quickProbes;
+    private final Probes slowProbes;
     private final WriteLoop writes;
 
     Procedure(ClusterLayout layout, Baseline before, Injector injector, Progress progress, Duration hold) {
@@ -35,8 +35,8 @@ final class Procedure implements AutoCloseable {
         this.injector = injector;
         this.progress = progress;
         this.hold = hold;
-        this.quick = new Probes(layout, Probes.QUICK);
-        this.patient = new Probes(layout, Probes.PATIENT);
+        this.quickProbes = new Probes(layout, Probes.SHORT_TIMEOUT);
+        this.slowProbes = new Probes(layout, Probes.LONG_TIMEOUT);
         this.writes = new WriteLoop(layout);
     }
 
@@ -112,9 +112,9 @@ final class Procedure implements AutoCloseable {
         String slow = before.target();
         writes.via(before.leader());
         Duration start = injector.inject(Action.DELAY, slow);
-        observeRequest(patient, before.leader(), Operation.WRITE, Observation.Request::isServed);
+        observeRequest(slowProbes, before.leader(), Operation.WRITE, Observation.Request::isServed);
         observeRequest(
-                patient,
+                slowProbes,
                 slow,
                 Operation.WRITE,
                 write -> write.isServed() && write.took().compareTo(Experiment.DELAY) >= 0);
@@ -122,8 +122,8 @@ final class Procedure implements AutoCloseable {
         OptionalLong maxLag = OptionalLong.empty();
         do {
             // The leader first, so that the time between the two requests cannot count as lag.
-            Optional<RaftStatus> leader = quick.status(before.leader());
-            Optional<RaftStatus> follower = quick.status(slow);
+            Optional<RaftStatus> leader = quickProbes.status(before.leader());
+            Optional<RaftStatus> follower = quickProbes.status(slow);
             if (leader.isPresent() && follower.isPresent()) {
                 maxLag = OptionalLong.of(Math.max(
                         maxLag.orElse(0),
@@ -141,7 +141,7 @@ final class Procedure implements AutoCloseable {
         writes.via(before.leader());
         var _ = injector.inject(Action.WIPE, wiped);
         if (injector.heal()) {
-            patient.status(wiped)
+            slowProbes.status(wiped)
                     .ifPresent(status -> progress.observed(new Observation.Rejoined(wiped, status.memberId()), true));
             observeLeader(_ -> true);
             observeWrites(Procedure::isUnbroken);
@@ -154,17 +154,17 @@ final class Procedure implements AutoCloseable {
 
     /** Called before the fault is injected, while a permission error cannot be mistaken for an outage. */
     private boolean canRead() throws InterruptedException {
-        return patient.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent();
+        return slowProbes.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent();
     }
 
     private void observeMinority(String member, boolean canRead) throws CancelledException, InterruptedException {
         if (canRead) {
-            observeRequest(quick, member, Operation.SERIALIZABLE_READ, Observation.Request::isServed);
-            observeRequest(quick, member, Operation.LINEARIZABLE_READ, read -> !read.isServed());
+            observeRequest(quickProbes, member, Operation.SERIALIZABLE_READ, Observation.Request::isServed);
+            observeRequest(quickProbes, member, Operation.LINEARIZABLE_READ, read -> !read.isServed());
         } else {
             progress.observed(new Observation.ReadsSkipped(), true);
         }
-        observeRequest(quick, member, Operation.WRITE, write -> !write.isServed());
+        observeRequest(quickProbes, member, Operation.WRITE, write -> !write.isServed());
     }
 
     private void observeRequest(
@@ -185,7 +185,7 @@ final class Procedure implements AutoCloseable {
 
     private void observeLeader(Predicate<Observation.Leader> expectation)
             throws CancelledException, InterruptedException {
-        before.names().forEach(quick::disconnect);
+        before.names().forEach(quickProbes::disconnect);
         awaitLeader(before.names(), Optional::isPresent)
                 .ifPresentOrElse(
                         leader -> progress.observed(leader, expectation.test(leader)),
@@ -203,7 +203,7 @@ final class Procedure implements AutoCloseable {
             throws CancelledException, InterruptedException {
         Duration start = progress.now();
         while (true) {
-            Optional<Observation.Leader> leader = quick.leader(members);
+            Optional<Observation.Leader> leader = quickProbes.leader(members);
             if (condition.test(leader) || progress.since(start).compareTo(ELECTION_DEADLINE) > 0) {
                 return leader;
             }
@@ -242,7 +242,7 @@ final class Procedure implements AutoCloseable {
     @Override
     public void close() {
         writes.close();
-        quick.close();
-        patient.close();
+        quickProbes.close();
+        slowProbes.close();
     }
 }

@@ -20,7 +20,7 @@ final class WriteLoop implements AutoCloseable {
     private WriteTally tally = WriteTally.EMPTY;
 
     WriteLoop(ClusterLayout layout) {
-        probes = new Probes(layout, Probes.QUICK);
+        probes = new Probes(layout, Probes.SHORT_TIMEOUT);
     }
 
     /** Starts writing through this member; returns when no write to another one is in flight. */

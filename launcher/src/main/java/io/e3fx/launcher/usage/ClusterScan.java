@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Maintenance;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Scan;
 import io.e3fx.launcher.client.v3.V3Client;
@@ -51,7 +51,7 @@ public final class ClusterScan {
     /**
      * Scans the readable keys of a prefix at the current revision. Interrupt the thread to cancel.
      *
-     * @throws RefusedException with {@code COMPACTED} if that revision is compacted meanwhile
+     * @throws RejectedException with {@code COMPACTED} if that revision is compacted meanwhile
      */
     public Usage run(Bytes prefix, char separator, Progress progress) throws EtcdException, InterruptedException {
         Reply<Boolean> start = client.confirm();
@@ -102,7 +102,7 @@ public final class ClusterScan {
         try {
             return Optional.of(client.maintenance().status(member))
                     .filter(status -> status.bytesInUse() > 0 || status.bytes() == 0);
-        } catch (RefusedException _) {
+        } catch (RejectedException _) {
             return Optional.empty();
         }
     }

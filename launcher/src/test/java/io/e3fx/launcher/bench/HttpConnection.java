@@ -11,25 +11,25 @@ import java.nio.charset.StandardCharsets;
 
 /** A persistent connection for sequential requests. Does minimal work, because it shares the CPUs with the members. */
 final class HttpConnection implements AutoCloseable {
-    private static final int MOST_HEADER_BYTES = 8192;
+    private static final int MAX_HEADER_BYTES = 8192;
 
     /** Longer than an election, but finite, because a paused member never responds. */
-    private static final int PATIENCE_MILLIS = 2000;
+    private static final int TIMEOUT_MILLIS = 2000;
 
     private final Socket socket;
     private final InputStream in;
-    private final byte[] line = new byte[MOST_HEADER_BYTES];
+    private final byte[] line = new byte[MAX_HEADER_BYTES];
 
     HttpConnection(Endpoint member) throws IOException {
         this.socket = new Socket(member.host(), member.port());
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         this.in = new BufferedInputStream(socket.getInputStream(), 4096);
     }
 
     /** Waits until the member accepts a write. */
     static void awaitWrite(Endpoint member) throws Exception {
-        ClusterFixture.await(member + " takes a write", ClusterFixture.PATIENCE, () -> {
+        ClusterFixture.await(member + " takes a write", ClusterFixture.TIMEOUT, () -> {
             try (HttpConnection connection = new HttpConnection(member)) {
                 return connection.exchange("PUT", "/v2/keys/first", "value=1") / 100 == 2;
             } catch (IOException _) {

@@ -50,9 +50,9 @@ record ProcessFootprint(long residentBytes, OptionalLong liveBytes) {
         line.add(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString());
         line.add(Long.toString(pid));
         line.addAll(List.of(command));
-        Process asked = new ProcessBuilder(line).redirectErrorStream(true).start();
-        String text = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        asked.waitFor();
+        Process child = new ProcessBuilder(line).redirectErrorStream(true).start();
+        String text = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        child.waitFor();
         return text;
     }
 }

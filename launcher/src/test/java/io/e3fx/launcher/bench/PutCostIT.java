@@ -29,15 +29,15 @@ class PutCostIT {
     private static final int WARM_UP = 1_000;
     private static final int PUTS = 1_000;
 
-    private static final double MOST_SWITCHES = 60;
-    private static final double MOST_FORCES = 3.2;
-    private static final double MOST_KIB = 180;
+    private static final double MAX_SWITCHES = 60;
+    private static final double MAX_SYNCS = 3.2;
+    private static final double MAX_KIB = 180;
 
-    private static final Pattern FORCES = Pattern.compile("(?m)^etcd_disk_wal_fsync_duration_seconds_count (\\d+)");
+    private static final Pattern SYNCS = Pattern.compile("(?m)^etcd_disk_wal_fsync_duration_seconds_count (\\d+)");
     private static final Pattern ALLOCATED = Pattern.compile(" allocated=(\\d+)([BKMG]) ");
 
     @Test
-    void aPutWakesFewThreadsForcesEachLogOnceAndAllocatesLittle(@TempDir Path folder) throws Exception {
+    void putStaysWithinContextSwitchFsyncAndAllocationLimits(@TempDir Path folder) throws Exception {
         try (StartedMembers members = StartedMembers.start(Program.E3FX, folder)) {
             Endpoint member = members.endpoints().getFirst();
             HttpConnection.awaitWrite(member);
@@ -46,9 +46,9 @@ class PutCostIT {
                 Cost before = Cost.of(members);
                 put(connection, PUTS);
                 Cost perPut = Cost.of(members).since(before).each(PUTS);
-                assertThat(perPut.switches).as("%s", perPut).isLessThan(MOST_SWITCHES);
-                assertThat(perPut.forces).as("%s", perPut).isLessThan(MOST_FORCES);
-                assertThat(perPut.kibibytes).as("%s", perPut).isLessThan(MOST_KIB);
+                assertThat(perPut.switches).as("%s", perPut).isLessThan(MAX_SWITCHES);
+                assertThat(perPut.syncs).as("%s", perPut).isLessThan(MAX_SYNCS);
+                assertThat(perPut.kibibytes).as("%s", perPut).isLessThan(MAX_KIB);
             }
         }
     }
@@ -64,10 +64,10 @@ class PutCostIT {
      * Cumulative counters of all members.
      *
      * @param switches the number of voluntary context switches
-     * @param forces the number of log fsyncs
+     * @param syncs the number of log fsyncs
      * @param kibibytes the amount of heap allocated
      */
-    private record Cost(double switches, double forces, double kibibytes) {
+    private record Cost(double switches, double syncs, double kibibytes) {
         static Cost of(StartedMembers members) throws IOException, InterruptedException {
             double switches = 0;
             double kibibytes = 0;
@@ -75,19 +75,19 @@ class PutCostIT {
                 switches += switchesOf(pid);
                 kibibytes += allocated(ProcessFootprint.jcmd(pid, "Thread.print", "-e"));
             }
-            double forces = 0;
+            double syncs = 0;
             for (Endpoint member : members.endpoints()) {
-                forces += forcesOf(member.uri());
+                syncs += syncsOf(member.uri());
             }
-            return new Cost(switches, forces, kibibytes);
+            return new Cost(switches, syncs, kibibytes);
         }
 
         Cost since(Cost before) {
-            return new Cost(switches - before.switches, forces - before.forces, kibibytes - before.kibibytes);
+            return new Cost(switches - before.switches, syncs - before.syncs, kibibytes - before.kibibytes);
         }
 
         Cost each(int count) {
-            return new Cost(switches / count, forces / count, kibibytes / count);
+            return new Cost(switches / count, syncs / count, kibibytes / count);
         }
     }
 
@@ -126,12 +126,12 @@ class PutCostIT {
         };
     }
 
-    private static double forcesOf(URI member) throws IOException, InterruptedException {
+    private static double syncsOf(URI member) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
             String metrics = http.send(
                             HttpRequest.newBuilder(member.resolve("/metrics")).build(), BodyHandlers.ofString())
                     .body();
-            return FORCES.matcher(metrics)
+            return SYNCS.matcher(metrics)
                     .results()
                     .mapToDouble(match -> Double.parseDouble(match.group(1)))
                     .sum();

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.bench;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.ClusterFixture.await;
 
 import io.e3fx.launcher.client.ApiVersion;
@@ -103,7 +103,7 @@ class TableBenchmark {
                     Endpoint leader = MeasuredCluster.find(ApiVersion.V3, members.endpoints())
                             .leader();
                     try (Generator generator = MeasuredV3.gatewayPuts(leader, 1000)) {
-                        (program == Program.E3FX ? ours : etcd).add(generator.askAll());
+                        (program == Program.E3FX ? ours : etcd).add(generator.sendAll());
                     }
                 }
             }
@@ -116,7 +116,7 @@ class TableBenchmark {
     private record Row(String name, Load load, int connections) {}
 
     @Test
-    void loadsOfV3() throws Exception {
+    void v3Workloads() throws Exception {
         measure(
                 ApiVersion.V3,
                 List.of(
@@ -137,7 +137,7 @@ class TableBenchmark {
                 // Another instance, so that the measurement grants leases of its own.
                 MeasuredCluster warming = MeasuredCluster.find(api, pair.ours.endpoints());
                 try (Generator load = warming.prepare(row.load, row.connections)) {
-                    var _ = load.ask(WARM_UP);
+                    var _ = load.send(WARM_UP);
                 }
                 warming.clean();
             }
@@ -157,7 +157,7 @@ class TableBenchmark {
                 StartedMembers members = program == Program.E3FX ? pair.ours : pair.etcd;
                 Endpoint member = members.endpoints().getFirst();
                 try (Generator generator = MeasuredV3.calls(member, MeasuredV3.PUT, 64, MeasuredV3.puts(WRITES))) {
-                    var _ = generator.askAll();
+                    var _ = generator.sendAll();
                 }
                 for (long pid : members.pids()) {
                     megabytes.of(program).add(ProcessFootprint.ofNative(pid).residentBytes() / 1e6);
@@ -180,9 +180,9 @@ class TableBenchmark {
 
     private static void awaitAll(StartedMembers members) throws Exception {
         for (Endpoint member : members.endpoints()) {
-            await(member + " serves", PATIENCE, () -> {
+            await(member + " serves", TIMEOUT, () -> {
                 try (Generator read = MeasuredV3.reads(Load.QUORUM_GET, member, 1)) {
-                    var _ = read.askAll();
+                    var _ = read.sendAll();
                     return true;
                 } catch (IOException _) {
                     return false;
@@ -201,11 +201,11 @@ class TableBenchmark {
             // Skip the first minute, which includes the JIT compilation after startup.
             Thread.sleep(Duration.ofMinutes(1));
             List<Duration> before =
-                    pids.stream().map(TableBenchmark::processorTime).toList();
+                    pids.stream().map(TableBenchmark::cpuTime).toList();
             Thread.sleep(IDLE);
             for (int i = 0; i < pids.size(); i++) {
                 Program program = i < pids.size() / 2 ? Program.E3FX : Program.ETCD;
-                Duration used = processorTime(pids.get(i)).minus(before.get(i));
+                Duration used = cpuTime(pids.get(i)).minus(before.get(i));
                 percent.of(program).add(100.0 * used.toMillis() / IDLE.toMillis());
                 megabytes.of(program).add(ProcessFootprint.ofNative(pids.get(i)).residentBytes() / 1e6);
             }
@@ -214,7 +214,7 @@ class TableBenchmark {
         megabytes.write("idle member: memory, MB", "%.0f");
     }
 
-    private static Duration processorTime(long pid) {
+    private static Duration cpuTime(long pid) {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow();

@@ -57,7 +57,7 @@ final class WatcherFleet implements AutoCloseable {
 
     /** Waits until every watcher has received an event. */
     void awaitEvent(Duration deadline) throws IOException {
-        awaitAll(Stage.TOLD, deadline);
+        awaitAll(Stage.NOTIFIED, deadline);
     }
 
     private void awaitAll(Stage stage, Duration deadline) throws IOException {
@@ -99,7 +99,7 @@ final class WatcherFleet implements AutoCloseable {
 
     private enum Stage {
         WAITING,
-        TOLD
+        NOTIFIED
     }
 
     private static final class Watcher {
@@ -115,7 +115,7 @@ final class WatcherFleet implements AutoCloseable {
             return switch (stage) {
                 case WAITING -> end >= 0;
                 // Include the terminating chunk, which the next poll would otherwise read.
-                case TOLD -> end >= 0 && received.indexOf("\r\n0\r\n\r\n", end) >= 0;
+                case NOTIFIED -> end >= 0 && received.indexOf("\r\n0\r\n\r\n", end) >= 0;
             };
         }
     }

@@ -25,13 +25,13 @@ class WatchersBenchmark {
     private static final int CONNECTIONS = 16;
     private static final Duration LEG = Duration.ofSeconds(8);
     private static final Duration WARM_UP = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path folder;
 
     /** The results of all rounds for one program. */
-    private record Rates(List<Double> without, List<Double> with, List<Double> millisToTellAll) {
+    private record Rates(List<Double> without, List<Double> with, List<Double> fanOutMillis) {
         Rates() {
             this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
@@ -52,12 +52,12 @@ class WatchersBenchmark {
             Endpoint member = cluster.leader();
             long pid = members.pids().get(members.endpoints().indexOf(member));
             Generator load = cluster.prepare(Load.PUT, CONNECTIONS);
-            var _ = load.ask(WARM_UP);
+            var _ = load.send(WARM_UP);
             ProcessFootprint before = memory(program, pid);
             ProcessFootprint after;
             try (WatcherFleet first = new WatcherFleet(member, WATCHERS, "/watched")) {
-                tellAll(first, member);
-                first.watch(PATIENCE);
+                measureFanOut(first, member);
+                first.watch(TIMEOUT);
                 after = memory(program, pid);
             }
             printMemory(program, before, after);
@@ -77,27 +77,27 @@ class WatchersBenchmark {
     }
 
     private static void round(Endpoint member, Generator load, Rates figures) throws Exception {
-        figures.without.add(load.ask(LEG).perSecond());
+        figures.without.add(load.send(LEG).perSecond());
         try (WatcherFleet fleet = new WatcherFleet(member, WATCHERS, "/watched")) {
-            fleet.watch(PATIENCE);
-            figures.with.add(load.ask(LEG).perSecond());
-            figures.millisToTellAll.add(told(fleet, member));
-            figures.millisToTellAll.add(tellAll(fleet, member));
+            fleet.watch(TIMEOUT);
+            figures.with.add(load.send(LEG).perSecond());
+            figures.fanOutMillis.add(timeEvent(fleet, member));
+            figures.fanOutMillis.add(measureFanOut(fleet, member));
         }
     }
 
-    private static double tellAll(WatcherFleet fleet, Endpoint member) throws IOException {
-        fleet.watch(PATIENCE);
-        return told(fleet, member);
+    private static double measureFanOut(WatcherFleet fleet, Endpoint member) throws IOException {
+        fleet.watch(TIMEOUT);
+        return timeEvent(fleet, member);
     }
 
     /** Returns the milliseconds from sending a PUT until the last watcher has received the whole event. */
-    private static double told(WatcherFleet fleet, Endpoint member) throws IOException {
+    private static double timeEvent(WatcherFleet fleet, Endpoint member) throws IOException {
         long start = System.nanoTime();
         try (HttpConnection connection = new HttpConnection(member)) {
             connection.exchange("PUT", "/v2/keys/watched/key", "value=1");
         }
-        fleet.awaitEvent(PATIENCE);
+        fleet.awaitEvent(TIMEOUT);
         return (System.nanoTime() - start) / 1e6;
     }
 
@@ -132,7 +132,7 @@ class WatchersBenchmark {
                 WATCHERS,
                 median(figures.with),
                 100 * median(figures.with) / median(figures.without),
-                median(figures.millisToTellAll));
+                median(figures.fanOutMillis));
         out.printf("  all rounds: %s%n", figures);
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.ClusterFixture;
@@ -30,7 +30,7 @@ class AuthIT {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
             assertThat(run("status")).doesNotContain("unprotected");
             MemberLayout first = cluster.layout().members().getFirst();
 

@@ -31,16 +31,16 @@ class BenchCommandTest {
                     --endpoints ftp://127.0.0.1        | --endpoints: URL scheme must be http or https
                     demo --endpoints http://127.0.0.1  | specify either a local cluster or --endpoints, not both
                     """)
-    void wrongArgumentsAreNamed(String arguments, String message) {
-        CommandRun ran = CommandRun.of(home, ("bench " + arguments).split(" "));
+    void reportsInvalidArguments(String arguments, String message) {
+        CommandRun runResult = CommandRun.of(home, ("bench " + arguments).split(" "));
 
-        assertThat(ran.err()).startsWith("e3fx bench: " + message);
-        assertThat(ran.status()).isEqualTo(2);
+        assertThat(runResult.err()).startsWith("e3fx bench: " + message);
+        assertThat(runResult.status()).isEqualTo(2);
     }
 
     /** A remote cluster may be in production use. */
     @Test
-    void aClusterThatIsNotOnLoopbackIsNotAskedWithoutAWord() throws Exception {
+    void requiresConfirmationForRemoteCluster() throws Exception {
         Optional<InetAddress> own = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)
                 .filter(address -> address instanceof Inet4Address)
@@ -54,9 +54,9 @@ class BenchCommandTest {
             assertThat(piped.status()).isEqualTo(1);
             assertThat(piped.err()).contains(url).contains("pass --yes");
 
-            CommandRun refused = CommandRun.onTerminal(home, "n\n", "bench", "--endpoints", url);
-            assertThat(refused.status()).isEqualTo(1);
-            assertThat(refused.err()).isEqualTo("e3fx: cancelled, nothing was measured\n");
+            CommandRun rejected = CommandRun.onTerminal(home, "n\n", "bench", "--endpoints", url);
+            assertThat(rejected.status()).isEqualTo(1);
+            assertThat(rejected.err()).isEqualTo("e3fx: cancelled, nothing was measured\n");
         }
     }
 }

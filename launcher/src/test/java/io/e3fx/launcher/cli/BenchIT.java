@@ -40,27 +40,27 @@ class BenchIT {
     }
 
     @Test
-    void theLoadsOfV2() throws Exception {
-        CommandRun ran = bench("--api", "2", "--load", "put,get,quorum-get");
+    void runsV2Workloads() throws Exception {
+        CommandRun runResult = bench("--api", "2", "--load", "put,get,quorum-get");
 
-        assertThat(ran.out()).containsPattern("put +2 +[1-9]").containsPattern("quorum-get +2 +[1-9]");
+        assertThat(runResult.out()).containsPattern("put +2 +[1-9]").containsPattern("quorum-get +2 +[1-9]");
         try (ClusterClient client = new V2Client(endpoints())) {
             assertThat(client.exists(Key.of("/e3fx-bench")).value()).isFalse();
         }
     }
 
     @Test
-    void theLoadsOfV3() throws Exception {
-        CommandRun ran = bench("--load", "put,get,txn,watch,lease");
+    void runsV3Workloads() throws Exception {
+        CommandRun runResult = bench("--load", "put,get,txn,watch,lease");
 
-        assertThat(ran.out()).containsPattern("txn +2 +[1-9]").containsPattern("watch +2 +[1-9]");
+        assertThat(runResult.out()).containsPattern("txn +2 +[1-9]").containsPattern("watch +2 +[1-9]");
         try (ClusterClient client = new V3Client(endpoints(), ClientOptions.defaults())) {
             assertThat(client.exists(Key.of("/e3fx-bench")).value()).isFalse();
         }
     }
 
     @Test
-    void theFieldsAreThoseOfTheDocument() throws Exception {
+    void printsDocumentedJsonFields() throws Exception {
         String url = endpoints().getFirst().toString();
         JsonShape alone = JsonShape.of(bench("--load", "put", "--json").out());
         JsonShape compared =
@@ -78,9 +78,9 @@ class BenchIT {
         all.add(endpoints().getFirst().toString());
         all.addAll(List.of("--connections", "2", "--rounds", "1", "--time", "100ms"));
         all.addAll(List.of(more));
-        CommandRun ran = CommandRun.of(folder, all.toArray(String[]::new));
-        assertThat(ran.err()).isEmpty();
-        assertThat(ran.status()).isZero();
-        return ran;
+        CommandRun runResult = CommandRun.of(folder, all.toArray(String[]::new));
+        assertThat(runResult.err()).isEmpty();
+        assertThat(runResult.status()).isZero();
+        return runResult;
     }
 }

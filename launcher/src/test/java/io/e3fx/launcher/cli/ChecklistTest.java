@@ -34,13 +34,13 @@ class ChecklistTest {
     }
 
     @Test
-    void eachMemberAndTheLeaderHaveALineThatFillsInPlace() {
+    void updatesOneLinePerMemberAndOneForTheLeader() {
         assertThat(checklist.lines(AnsiColours.NONE)).containsExactly("  · etcd1", "  · etcd2", "  · leader election");
 
-        checklist.note(new ClusterEvent.PortsChosen("etcd2", new MemberPorts(3, 4)));
-        checklist.note(new ClusterEvent.ProcessStarted("etcd1", 7));
+        checklist.onEvent(new ClusterEvent.PortsAssigned("etcd2", new MemberPorts(3, 4)));
+        checklist.onEvent(new ClusterEvent.ProcessStarted("etcd1", 7));
         Endpoint endpoint = Endpoint.parse("http://127.0.0.1:1");
-        checklist.note(new ClusterEvent.Listening("etcd1", endpoint));
+        checklist.onEvent(new ClusterEvent.Listening("etcd1", endpoint));
 
         assertThat(checklist.lines(AnsiColours.NONE))
                 .containsExactly(
@@ -48,9 +48,9 @@ class ChecklistTest {
                         "  · etcd2  client port 3, peer port 4",
                         "  · leader election");
 
-        checklist.note(new ClusterEvent.Ready("etcd1", endpoint));
-        checklist.note(new ClusterEvent.Died("etcd2", OptionalInt.of(1), List.of()));
-        checklist.note(new ClusterEvent.LeaderKnown("etcd1"));
+        checklist.onEvent(new ClusterEvent.Ready("etcd1", endpoint));
+        checklist.onEvent(new ClusterEvent.Died("etcd2", OptionalInt.of(1), List.of()));
+        checklist.onEvent(new ClusterEvent.LeaderKnown("etcd1"));
 
         assertThat(checklist.lines(AnsiColours.NONE))
                 .containsExactly(
@@ -58,8 +58,8 @@ class ChecklistTest {
     }
 
     @Test
-    void aShiftedPortStaysInSight() {
-        checklist.note(new ClusterEvent.PortShifted(
+    void listsShiftedPortAboveMembers() {
+        checklist.onEvent(new ClusterEvent.PortShifted(
                 "etcd1", ClusterEvent.PortUse.CLIENT, 2379, 2389, Optional.of("nginx (process 7)")));
 
         assertThat(checklist.lines(AnsiColours.NONE))
@@ -68,15 +68,15 @@ class ChecklistTest {
     }
 
     @Test
-    void portsOfAnotherClusterAreOneLine() {
-        checklist.note(new ClusterEvent.PortsOfOther(2379, "a", List.of(2389, 22389, 32389)));
+    void reportsPortConflictWithOtherClusterInOneLine() {
+        checklist.onEvent(new ClusterEvent.PortsOwnedByOtherCluster(2379, "a", List.of(2389, 22389, 32389)));
 
         assertThat(checklist.lines(AnsiColours.NONE))
                 .startsWith("  ! port 2379 belongs to cluster a; this cluster's client ports: 2389, 22389, 32389");
     }
 
     @Test
-    void linesAreShownInTheirOldPlace() {
+    void redrawsLinesInPlace() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         RedrawnLines redrawn = new RedrawnLines(new PrintStream(out, true, StandardCharsets.UTF_8));
 

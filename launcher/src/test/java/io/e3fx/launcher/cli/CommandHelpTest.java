@@ -54,23 +54,23 @@ class CommandHelpTest {
     @ParameterizedTest
     @MethodSource("commands")
     void helpHasExamples(String command) {
-        CommandRun ran = CommandRun.of(Map.of(), command, "--help");
+        CommandRun runResult = CommandRun.of(Map.of(), command, "--help");
 
-        assertThat(ran.status()).isZero();
-        assertThat(ran.err()).isEmpty();
-        assertThat(ran.out()).startsWith("Usage: e3fx " + command + " ").contains("Examples:");
-        assertThat(ran.out()).contains("  e3fx " + command);
-        assertThat(CommandRun.of(Map.of(), "help", command).out()).isEqualTo(ran.out());
+        assertThat(runResult.status()).isZero();
+        assertThat(runResult.err()).isEmpty();
+        assertThat(runResult.out()).startsWith("Usage: e3fx " + command + " ").contains("Examples:");
+        assertThat(runResult.out()).contains("  e3fx " + command);
+        assertThat(CommandRun.of(Map.of(), "help", command).out()).isEqualTo(runResult.out());
     }
 
     @ParameterizedTest
     @MethodSource("commands")
-    void anUnknownOptionIsALineAndAHint(String command) {
-        CommandRun ran = CommandRun.of(Map.of(), command, "--nosuch");
+    void reportsUnknownOptionWithHint(String command) {
+        CommandRun runResult = CommandRun.of(Map.of(), command, "--nosuch");
 
-        assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.out()).isEmpty();
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(2);
+        assertThat(runResult.out()).isEmpty();
+        assertThat(runResult.err())
                 .startsWith("e3fx " + command + ": ")
                 .endsWith("Try: e3fx " + command + " --help\n")
                 .hasLineCount(2);
@@ -78,7 +78,7 @@ class CommandHelpTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void theDocumentHasItsOptionsAndExitStatuses(String command) throws Exception {
+    void documentsOptionsAndExitStatuses(String command) throws Exception {
         CommandLine.Model.CommandSpec spec =
                 line().getSubcommands().get(command).getCommandSpec();
         String section = CommandDocument.section(command);

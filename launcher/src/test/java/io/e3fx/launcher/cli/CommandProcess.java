@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class CommandProcess {
 
     /** Allows for cold JVMs on a slow, busy machine. */
-    private static final int PATIENCE_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     private CommandProcess() {}
 
@@ -41,11 +41,11 @@ final class CommandProcess {
         builder.command().addAll(0, setup);
         Process process = builder.start();
         try {
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError("does not end: " + said);
+            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new AssertionError("does not end: " + printed);
             }
-            return new CommandRun(process.exitValue(), said, "");
+            return new CommandRun(process.exitValue(), printed, "");
         } finally {
             process.destroyForcibly();
         }

@@ -52,7 +52,7 @@ class CtlGrpcIT {
     }
 
     @Test
-    void theClientCertificateNamesTheUser() throws Exception {
+    void authenticatesWithClientCertificate() throws Exception {
         environment.put("ETCDCTL_CACERT", pem("ca"));
         environment.put("ETCDCTL_CERT", pem("client-ec"));
         environment.put("ETCDCTL_KEY", pem("client-ec-key"));
@@ -78,7 +78,7 @@ class CtlGrpcIT {
 
     /** Uses a separate process, so that names resolve from a hosts file and JVM warnings are visible. */
     @Test
-    void aWriteSkipsAnEndpointWhoseHostIsUnknown() throws Exception {
+    void writeSkipsEndpointWithUnknownHost() throws Exception {
         startEtcd("http");
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
         String endpoints = "--endpoints=gone.invalid:" + ports.getFirst() + ",127.0.0.1:" + ports.getFirst();
@@ -113,7 +113,7 @@ class CtlGrpcIT {
         environment.put("ETCDCTL_ENDPOINTS", client);
         ClusterFixture.await(
                 "etcd is healthy",
-                ClusterFixture.PATIENCE,
+                ClusterFixture.TIMEOUT,
                 () -> ctl("endpoint health").status() == 0);
     }
 

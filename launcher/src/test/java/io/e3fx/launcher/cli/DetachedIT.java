@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
@@ -48,9 +48,9 @@ class DetachedIT {
         Path output = home.resolve("up.out");
         Process up = e3fx(output, "up", "--detach");
         assertThat(up.waitFor(90, TimeUnit.SECONDS)).isTrue();
-        String said = Files.readString(output);
-        assertThat(up.exitValue()).as(said).isZero();
-        assertThat(said).contains("The members keep running in the background");
+        String printed = Files.readString(output);
+        assertThat(up.exitValue()).as(printed).isZero();
+        assertThat(printed).contains("The members keep running in the background");
     }
 
     @AfterEach
@@ -59,14 +59,14 @@ class DetachedIT {
     }
 
     @Test
-    void itIsSeenChangedFollowedAndStopped() throws Exception {
+    void inspectsChangesAndStopsDetachedCluster() throws Exception {
         assertThat(run("status").status()).isZero();
         assertThat(run("ls").out()).contains("detached", "3 of 3");
 
         assertThat(run("kill", "etcd2")).isEqualTo(new CommandRun(0, "etcd2 was killed\n", ""));
         assertThat(run("ps").out()).containsPattern("etcd2 .*Dead").contains(" MiB");
         // etcd2 may have been the leader.
-        ClusterFixture.await("a leader", PATIENCE, () -> run("ps").out().matches("(?s).* Up +leader .*"));
+        ClusterFixture.await("a leader", TIMEOUT, () -> run("ps").out().matches("(?s).* Up +leader .*"));
         assertThat(run("status").status()).isEqualTo(4);
         assertThat(run("kill", "etcd2").err())
                 .isEqualTo("e3fx: etcd2 is not running: start it with 'e3fx start etcd2'\n");
@@ -89,7 +89,7 @@ class DetachedIT {
         Process up = e3fx(output, "up");
         try {
             ClusterFixture.await(
-                    "it serves", PATIENCE, () -> Files.readString(output).contains("Ctrl+C exits only this command."));
+                    "it serves", TIMEOUT, () -> Files.readString(output).contains("Ctrl+C exits only this command."));
             assertThat(run("ls").out()).contains("running", "3 of 3");
 
             up.destroy();
@@ -123,9 +123,9 @@ class DetachedIT {
             assertThat(run("down").status()).isZero();
 
             Process byHand = shell(script.toString());
-            assertKept(client, List.of(byHand), 3);
+            assertDataServed(client, List.of(byHand), 3);
 
-            assertKept(client, processes(procfile), 0);
+            assertDataServed(client, processes(procfile), 0);
         }
     }
 
@@ -154,10 +154,10 @@ class DetachedIT {
     /**
      * Asserts that the members serve the existing key, and that they exit when their parent processes are terminated.
      */
-    private static void assertKept(V2Client client, List<Process> started, int children) throws Exception {
+    private static void assertDataServed(V2Client client, List<Process> started, int children) throws Exception {
         List<ProcessHandle> members = List.of();
         try {
-            ClusterFixture.await("the key", PATIENCE, () -> isKept(client));
+            ClusterFixture.await("the key", TIMEOUT, () -> hasKey(client));
             members = started.stream().flatMap(Process::descendants).toList();
             assertThat(members).hasSize(children);
         } finally {
@@ -169,7 +169,7 @@ class DetachedIT {
         assertThat(members).noneMatch(ProcessHandle::isAlive);
     }
 
-    private static boolean isKept(V2Client client) throws InterruptedException {
+    private static boolean hasKey(V2Client client) throws InterruptedException {
         try {
             return client.get("/kept", ReadOption.QUORUM)
                     .value()

@@ -8,7 +8,7 @@ import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
@@ -59,7 +59,7 @@ class DuIT {
             for (int i = first; i < first + 100; i++) {
                 txn.addSuccess(RequestOp.newBuilder().setRequestPut(request("/jobs/%04d".formatted(i), 10)));
             }
-            var _ = client.calls().ask(V3Method.TXN, txn.build());
+            var _ = client.calls().call(V3Method.TXN, txn.build());
         }
         put("/app/big", 500_000);
         for (int i = 0; i < 3; i++) {
@@ -83,7 +83,7 @@ class DuIT {
 
     @Test
     @Order(1)
-    void aClusterAndItsSnapshotAgreeAndTheSnapshotKnowsTheHistory() throws Exception {
+    void snapshotUsageMatchesClusterAndIncludesHistory() throws Exception {
         String file = folder.resolve("backup.db").toString();
         try (OutputStream out = Files.newOutputStream(Path.of(file))) {
             client.maintenance().snapshot(etcd.endpoints().getFirst(), (part, _) -> {
@@ -145,7 +145,7 @@ class DuIT {
 
     @Test
     @Order(3)
-    void aScanEndsWhenItIsInterruptedOrItsRevisionIsCompacted() {
+    void scanAbortsOnInterruptOrCompaction() {
         assertThatThrownBy(() -> scan(Thread::sleep)
                         .run(Bytes.EMPTY, '/', (_, _) -> Thread.currentThread().interrupt()))
                 .isInstanceOf(InterruptedException.class);
@@ -159,8 +159,8 @@ class DuIT {
         });
         assertThatThrownBy(() -> compacting.run(Bytes.EMPTY, '/', (_, _) -> {}))
                 .isInstanceOfSatisfying(
-                        RefusedException.class,
-                        refused -> assertThat(refused.is(EtcdException.Reason.COMPACTED))
+                        RejectedException.class,
+                        rejected -> assertThat(rejected.is(EtcdException.Reason.COMPACTED))
                                 .isTrue());
     }
 
@@ -184,7 +184,7 @@ class DuIT {
 
     @Test
     @Order(5)
-    void badInputIsOneLine() throws IOException {
+    void reportsInvalidInputInOneLine() throws IOException {
         Path text = Files.writeString(folder.resolve("notes.txt"), "hello\n".repeat(2_000));
 
         assertThat(CommandRun.of(folder, "du", text.toString()).err())
@@ -218,13 +218,13 @@ class DuIT {
     }
 
     private static String run(Stream<String> arguments) {
-        CommandRun ran = CommandRun.of(folder, arguments.toArray(String[]::new));
-        assertThat(ran.status()).as(ran.err()).isZero();
-        return ran.out();
+        CommandRun runResult = CommandRun.of(folder, arguments.toArray(String[]::new));
+        assertThat(runResult.status()).as(runResult.err()).isZero();
+        return runResult.out();
     }
 
     private static void put(String key, int valueBytes) throws EtcdException, InterruptedException {
-        var _ = client.calls().ask(V3Method.PUT, request(key, valueBytes));
+        var _ = client.calls().call(V3Method.PUT, request(key, valueBytes));
     }
 
     private static PutRequest request(String key, int valueBytes) {

@@ -160,11 +160,11 @@ class EtcdSnapshotIT {
             } else {
                 random.ints(0, 60).distinct().limit(1 + random.nextInt(12)).forEach(key -> txn.addSuccess(put(key)));
             }
-            revision = client.calls().ask(V3Method.TXN, txn.build()).etcdIndex().orElseThrow();
+            revision = client.calls().call(V3Method.TXN, txn.build()).etcdIndex().orElseThrow();
         }
         compacted = revision - 70;
         client.calls()
-                .ask(
+                .call(
                         V3Method.COMPACT,
                         CompactionRequest.newBuilder()
                                 .setRevision(compacted)
@@ -195,7 +195,7 @@ class EtcdSnapshotIT {
 
     private static List<KeyValue> range(V3Client client, long revision) throws Exception {
         var request = RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setRevision(revision);
-        return client.calls().ask(V3Method.RANGE, request.build()).value().getKvsList();
+        return client.calls().call(V3Method.RANGE, request.build()).value().getKvsList();
     }
 
     private void etcdctl(Endpoint member, String arguments) throws Exception {

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.ClientLimits;
@@ -10,7 +10,7 @@ import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.launcher.cluster.ProcessState;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentRun;
@@ -47,7 +47,7 @@ class ExperimentIT {
         known = new KnownCluster(ClusterFixture.prepare(home.resolve("clusters").resolve("default")));
         cluster = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {});
         cluster.start();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
         MemberLayout first = cluster.layout().members().getFirst();
         AuthIT.enableAuth(first, "v3");
     }
@@ -60,7 +60,7 @@ class ExperimentIT {
     @BeforeEach
     void awaitHealthy() throws Exception {
         ClusterFixture.await(
-                "healthy", PATIENCE, () -> CommandRun.of(home, "status").status() == 0);
+                "healthy", TIMEOUT, () -> CommandRun.of(home, "status").status() == 0);
     }
 
     @Test
@@ -75,12 +75,12 @@ class ExperimentIT {
 
     @Test
     void needsNoPasswordAndPrintsTheDocumentedJson() throws Exception {
-        CommandRun ran = run("lose-quorum", "--hold", "1ms", "--json");
+        CommandRun runResult = run("lose-quorum", "--hold", "1ms", "--json");
 
-        assertThat(ran.status()).as(ran.out()).isIn(ExitCode.OK, ExitCode.UNEXPECTED);
-        assertThat(ran.out()).contains("\"no-leader\"", "\"reads-skipped\"", "\"served\":false", "\"caught-up\"");
+        assertThat(runResult.status()).as(runResult.out()).isIn(ExitCode.OK, ExitCode.UNEXPECTED);
+        assertThat(runResult.out()).contains("\"no-leader\"", "\"reads-skipped\"", "\"served\":false", "\"caught-up\"");
         Map<String, Set<String>> documented = CommandDocument.json("experiment").types();
-        assertThat(JsonShape.of(ran.out()).types())
+        assertThat(JsonShape.of(runResult.out()).types())
                 .containsOnlyKeys(documented.keySet())
                 .allSatisfy((field, types) ->
                         assertThat(documented.get(field)).as(field).containsAll(types));
@@ -89,15 +89,15 @@ class ExperimentIT {
 
     @Test
     void leavesAClusterWithAnotherFaultAlone() throws Exception {
-        cluster.orders().carryOut(new Order.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
+        cluster.orders().executeCommand(new ClusterCommand.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
         try {
-            CommandRun ran = run("kill-leader");
+            CommandRun runResult = run("kill-leader");
 
-            assertThat(ran.status()).isEqualTo(ExitCode.FAILED);
-            assertThat(ran.err()).contains("a fault is active on etcd2");
-            assertThat(known.look().quorum().running()).isEqualTo(3);
+            assertThat(runResult.status()).isEqualTo(ExitCode.FAILED);
+            assertThat(runResult.err()).contains("a fault is active on etcd2");
+            assertThat(known.readStatus().quorum().running()).isEqualTo(3);
         } finally {
-            cluster.orders().carryOut(new Order.Heal(Optional.empty()));
+            cluster.orders().executeCommand(new ClusterCommand.Heal(Optional.empty()));
         }
     }
 
@@ -124,12 +124,12 @@ class ExperimentIT {
     @Test
     void theOwnerRestartsAMemberThatAKilledExperimentLeftDown() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
-        cluster.orders().carryOut(new Order.Kill("etcd3"));
+        cluster.orders().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");
 
-        known.give(new Order.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());
+        known.execute(new ClusterCommand.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());
 
-        ClusterFixture.await("restarted", PATIENCE, () -> cluster.status("etcd3") instanceof ProcessState.Running);
+        ClusterFixture.await("restarted", TIMEOUT, () -> cluster.status("etcd3") instanceof ProcessState.Running);
     }
 
     private static void assertNoFaults() throws InterruptedException {

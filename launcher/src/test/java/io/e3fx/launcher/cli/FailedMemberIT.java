@@ -38,12 +38,12 @@ class FailedMemberIT {
     }
 
     @Test
-    void theOthersServeAndWhatIsSaidToHelpHelps() throws Exception {
+    void otherMembersStartAndSuggestedRecoveryWorks() throws Exception {
         assertThat(CommandProcess.run(home, "up", "--detach").status()).isZero();
         ClusterFixture.fillLog(
-                new ClusterHome(home).cluster("default").look().layout().endpoints());
+                new ClusterHome(home).cluster("default").readStatus().layout().endpoints());
         assertThat(CommandRun.of(home, "down").status()).isZero();
-        ClusterFixture.damageLog(folder.resolve("etcd2.etcd"));
+        ClusterFixture.corruptLog(folder.resolve("etcd2.etcd"));
 
         CommandRun up = CommandProcess.run(home, "up", "--detach");
 
@@ -62,7 +62,7 @@ class FailedMemberIT {
     }
 
     @Test
-    void whenNoneStartsEachSaysWhyAndNothingIsLeft() throws Exception {
+    void reportsEachCauseAndCleansUpWhenNoMemberStarts() throws Exception {
         for (String member : new String[] {"etcd1", "etcd2", "etcd3"}) {
             Files.writeString(folder.resolve(member + ".etcd"), "a file where a folder should be");
         }

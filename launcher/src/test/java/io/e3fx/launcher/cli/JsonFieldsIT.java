@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.v2.V2Client;
@@ -9,7 +9,7 @@ import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -35,18 +35,18 @@ class JsonFieldsIT {
     @TempDir(factory = AwkwardFolder.class)
     private Path home;
 
-    private final Map<String, JsonShape> told = new TreeMap<>();
+    private final Map<String, JsonShape> shapes = new TreeMap<>();
 
     @Test
-    void theOutputIsTheDocuments() throws Exception {
+    void jsonOutputMatchesDocumentation() throws Exception {
         Path clusters = home.resolve("clusters");
-        Path damaged = Files.createDirectories(clusters.resolve("damaged"));
-        Files.writeString(damaged.resolve("cluster.json"), "{\"form");
+        Path corrupt = Files.createDirectories(clusters.resolve("damaged"));
+        Files.writeString(corrupt.resolve("cluster.json"), "{\"form");
         Path folder = ClusterFixture.prepare(clusters.resolve("default"));
-        lookWithAPortTaken();
+        collectShapesWithBusyPort();
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
             AuthIT.send(
                     cluster.layout().members().getFirst(),
                     "POST",
@@ -54,17 +54,17 @@ class JsonFieldsIT {
                     "{\"action\":\"ACTIVATE\",\"alarm\":\"CORRUPT\",\"memberID\":1}");
             AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
             slowOne(cluster.layout().members());
-            look();
-            cluster.orders().carryOut(new Order.Kill("etcd2"));
+            collectShapes();
+            cluster.orders().executeCommand(new ClusterCommand.Kill("etcd2"));
             failToStart(cluster, "etcd2");
             assertThat(CommandRun.of(home, "pause", "etcd3").status()).isZero();
-            look();
+            collectShapes();
             assertThat(CommandRun.of(home, "ls", "--json").out()).contains("\"members\":3,\"up\":2,");
             assertThat(CommandRun.of(home, "resume", "etcd3").status()).isZero();
         }
 
         for (String command : JsonFieldsTest.listings()) {
-            assertThat(told.get(command)).as(command).isEqualTo(CommandDocument.json(command));
+            assertThat(shapes.get(command)).as(command).isEqualTo(CommandDocument.json(command));
         }
     }
 
@@ -76,19 +76,19 @@ class JsonFieldsIT {
         }
     }
 
-    private void look() {
+    private void collectShapes() {
         for (String command : JsonFieldsTest.listings()) {
-            told.merge(
+            shapes.merge(
                     command, JsonShape.of(CommandRun.of(home, command, "--json").out()), JsonShape::and);
         }
     }
 
     /** Occupies a port, so that {@code doctor} reports a problem. */
-    private void lookWithAPortTaken() throws Exception {
+    private void collectShapesWithBusyPort() throws Exception {
         int port = Integer.parseInt(
                 CommandRun.of(home, "ls", "--json").out().replaceFirst("(?s).*?http://127.0.0.1:(\\d+).*", "$1"));
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            look();
+            collectShapes();
         }
     }
 

@@ -27,7 +27,7 @@ class JsonFieldsTest {
     private Path folder;
 
     @BeforeEach
-    void found() throws Exception {
+    void createCluster() throws Exception {
         folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
     }
 
@@ -48,34 +48,34 @@ class JsonFieldsTest {
     }
 
     @Test
-    void allListingsHaveTheOption() {
+    void allListingsSupportJson() {
         assertThat(listings()).containsExactlyInAnyOrder("ps", "status", "ls", "doctor");
     }
 
     @ParameterizedTest
     @MethodSource("listings")
-    void theFieldsOfAStoppedClusterAreThoseOfTheDocument(String command) throws Exception {
+    void printsDocumentedFieldsForStoppedCluster(String command) throws Exception {
         Map<String, Set<String>> documented = CommandDocument.json(command).types();
-        CommandRun ran = CommandRun.of(home, command, "--json");
+        CommandRun runResult = CommandRun.of(home, command, "--json");
 
-        assertThat(ran.err()).isEmpty();
-        Map<String, Set<String>> told = JsonShape.of(ran.out()).types();
-        assertThat(told).isNotEmpty();
-        assertThat(told)
+        assertThat(runResult.err()).isEmpty();
+        Map<String, Set<String>> reported = JsonShape.of(runResult.out()).types();
+        assertThat(reported).isNotEmpty();
+        assertThat(reported)
                 .allSatisfy((field, types) -> assertThat(documented.getOrDefault(field, Set.of()))
                         .as(field)
                         .containsAll(types));
         // A stopped member reports no faults, so the fields of a fault do not appear.
         assertThat(documented.keySet())
-                .allSatisfy(field -> assertThat(field.contains("faults[]") || told.containsKey(field))
+                .allSatisfy(field -> assertThat(field.contains("faults[]") || reported.containsKey(field))
                         .as(field)
                         .isTrue());
         assertThat(CommandDocument.section(command))
-                .contains(ran.out().startsWith("[") ? "prints an array" : "prints one object");
+                .contains(runResult.out().startsWith("[") ? "prints an array" : "prints one object");
     }
 
     @Test
-    void nothingIsToldOfADamagedClusterButWhereItIs() throws Exception {
+    void reportsOnlyLocationOfCorruptCluster() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{\"form");
         Files.delete(folder.resolve("cluster.json.copy"));
 

@@ -15,60 +15,60 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
 
-    private record Ran(int status, String out, String err) {}
+    private record Result(int status, String out, String err) {}
 
     @ParameterizedTest
     @ValueSource(strings = {"", "help", "--help", "-h"})
-    void helpNamesTheCommandsAndThePrograms(String argument) {
-        Ran ran = argument.isEmpty() ? run() : run(argument);
+    void helpListsCommandsAndPrograms(String argument) {
+        Result runResult = argument.isEmpty() ? run() : run(argument);
 
-        assertThat(ran.status()).isZero();
-        assertThat(ran.out()).contains("up ", "run ", "ctl ", "e3fx etcdctl put ", "node ", "app ", "Examples:");
-        assertThat(ran.err()).isEmpty();
+        assertThat(runResult.status()).isZero();
+        assertThat(runResult.out()).contains("up ", "run ", "ctl ", "e3fx etcdctl put ", "node ", "app ", "Examples:");
+        assertThat(runResult.err()).isEmpty();
     }
 
     @Test
-    void helpOfACommandIsThatCommandsHelp() {
-        Ran help = run("help", "ctl", "set");
+    void helpPrintsUsageOfNamedCommand() {
+        Result help = run("help", "ctl", "set");
 
         assertThat(help.status()).isZero();
         assertThat(help.out())
                 .contains("--swap-with-index")
                 .isEqualTo(run("ctl", "set", "--help").out());
         assertThat(run("help", "up").out()).contains("Ctrl+C");
-        assertThat(run("help", "nosuch")).isEqualTo(new Ran(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("help", "nosuch")).isEqualTo(new Result(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "--version", "-V"})
-    void theVersionIsShownWithTheJavaThatRunsIt(String argument) {
-        Ran ran = run(argument);
+    void printsProductAndJavaVersions(String argument) {
+        Result runResult = run(argument);
 
-        assertThat(ran.status()).isZero();
-        assertThat(ran.out()).startsWith("e3fx ").contains("\nJava ");
+        assertThat(runResult.status()).isZero();
+        assertThat(runResult.out()).startsWith("e3fx ").contains("\nJava ");
     }
 
     @Test
-    void badArgumentsAreOneLineAndAHintWithStatus2() {
-        assertThat(run("nosuch")).isEqualTo(new Ran(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
-        assertThat(run("env", "--api", "4")).isEqualTo(new Ran(2, "", "e3fx: --api must be 2 or 3, not 4\n"));
+    void reportsInvalidArgumentsWithHintAndStatus2() {
+        assertThat(run("nosuch")).isEqualTo(new Result(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("env", "--api", "4")).isEqualTo(new Result(2, "", "e3fx: --api must be 2 or 3, not 4\n"));
         assertThat(run("up", "--nosuch"))
-                .isEqualTo(new Ran(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
+                .isEqualTo(new Result(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
     }
 
     @Test
-    void aFolderThatThisLocaleCannotNameIsOneLine() {
+    void reportsUnencodableDataDirectoryInOneLine() {
         // Java rejects NUL in a path in the same way as characters that the locale cannot encode.
-        CommandRun ran = CommandRun.of(Map.of("E3FX_HOME", "/data\0"), "ps");
+        CommandRun runResult = CommandRun.of(Map.of("E3FX_HOME", "/data\0"), "ps");
 
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.err())
                 .startsWith("e3fx: cannot access the data directory /data")
                 .endsWith(" in this locale: set LC_ALL to a UTF-8 locale, such as C.UTF-8\n");
     }
 
     @Test
-    void theLinesToTryUseAllThreeMembers() {
+    void examplesUseAllThreeMembers() {
         assertThat(UpReport.examples(Endpoint.parseList("http://127.0.0.1:2379,http://127.0.0.1:2,http://127.0.0.1:3")))
                 .containsExactly(
                         "  ETCDCTL_API=3 etcdctl put foo \"Hello foo\"",
@@ -81,7 +81,7 @@ class MainTest {
                 .isEqualTo("  ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 put foo \"Hello foo\"");
     }
 
-    private static Ran run(String... arguments) {
+    private static Result run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
@@ -89,6 +89,6 @@ class MainTest {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         int status = Main.run(console, Map.of(), arguments);
-        return new Ran(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new Result(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -42,7 +42,7 @@ class QuotaIT {
     }
 
     @Test
-    void everyCommandNamesNospaceAndMoreMemoryEndsIt() throws Exception {
+    void commandsReportNospaceAndMoreMemoryResolvesIt() throws Exception {
         int written = 0;
         while (put("key" + written, 1_000_000) == 200) {
             written++;

@@ -94,7 +94,7 @@ class RunIT {
     }
 
     @Test
-    void aSignalEndsTheCommandItsChildrenAndTheCluster() throws Exception {
+    void signalTerminatesCommandChildrenAndCluster() throws Exception {
         Process run = start("-m", "1", "--", "sh", "-c", "tail -f /dev/null & " + SCRIPT);
         var _ = variables(run);
         List<ProcessHandle> children = run.descendants().toList();
@@ -106,11 +106,11 @@ class RunIT {
     }
 
     @Test
-    void aSignalDuringTheStartLeavesNothing() throws Exception {
+    void cleansUpAfterSignalDuringStartup() throws Exception {
         Process run = start("-m", "1", "--", "sh", "-c", SCRIPT);
         ClusterFixture.await(
                 "a member is started",
-                ClusterFixture.PATIENCE,
+                ClusterFixture.TIMEOUT,
                 () -> run.children().count() > 0);
         List<ProcessHandle> children = run.descendants().toList();
 
@@ -171,7 +171,7 @@ class RunIT {
         // An orphan that has exited but was not reaped counts as alive, and has no command.
         ClusterFixture.await(
                 "all processes have exited",
-                ClusterFixture.PATIENCE,
+                ClusterFixture.TIMEOUT,
                 () -> children.stream()
                         .noneMatch(child ->
                                 child.isAlive() && child.info().command().isPresent()));

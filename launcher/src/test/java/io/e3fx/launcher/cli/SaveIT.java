@@ -44,10 +44,10 @@ class SaveIT {
     }
 
     @Test
-    void bothKeyspacesAreInTheNextClusterWithTheirHistory() throws Exception {
+    void restoresBothKeyspacesWithHistory() throws Exception {
         Path running = home.resolve("running.e3fx");
         Path stopped = home.resolve("stopped.e3fx");
-        KnownCluster first = found("default");
+        KnownCluster first = createCluster("default");
         Endpoint member = first.endpoints().getFirst();
         String identity = v3(member, "put", "{" + KEY + ",\"value\":\"b25l\"}");
         var _ = v3(member, "put", "{" + KEY + ",\"value\":\"dHdv\"}");
@@ -66,7 +66,7 @@ class SaveIT {
         assertThat(run("save", stopped.toString()).out()).startsWith("default: saved to ");
         assertThat(Files.size(running)).isPositive();
 
-        KnownCluster copy = found("copy", "--from", stopped.toString());
+        KnownCluster copy = createCluster("copy", "--from", stopped.toString());
         assertThat(run("add", "-c", "copy").out()).startsWith("etcd4 is ready at ");
         assertThat(run("down", "copy").status()).isZero();
         assertThat(copy.folder().resolve("initial.snap")).doesNotExist();
@@ -89,7 +89,7 @@ class SaveIT {
         return CommandRun.of(home, arguments);
     }
 
-    private KnownCluster found(String name, String... options) throws Exception {
+    private KnownCluster createCluster(String name, String... options) throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve(name));
         String[] arguments = new String[options.length + 3];
         arguments[0] = "up";
@@ -108,11 +108,11 @@ class SaveIT {
         return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
-    private static String keys(String answer) {
-        return answer.substring(answer.indexOf("\"kvs\""));
+    private static String keys(String response) {
+        return response.substring(response.indexOf("\"kvs\""));
     }
 
-    private static String cluster(String answer) {
-        return answer.replaceFirst(".*\"cluster_id\":\"(\\d+)\".*", "$1");
+    private static String cluster(String response) {
+        return response.replaceFirst(".*\"cluster_id\":\"(\\d+)\".*", "$1");
     }
 }

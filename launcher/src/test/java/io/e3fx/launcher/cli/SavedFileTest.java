@@ -28,60 +28,60 @@ class SavedFileTest {
     }
 
     @Test
-    void whatIsNoWholeFileOfThisVersionFoundsNothing() throws Exception {
+    void rejectsInvalidCorruptOrNewerFile() throws Exception {
         byte[] whole = saved(3);
 
-        assertRefused("no such file: " + file);
+        assertRejected("no such file: " + file);
         Files.writeString(file, "");
-        assertRefused(file + ": not an etcd snapshot: the file is empty");
+        assertRejected(file + ": not an etcd snapshot: the file is empty");
         Files.writeString(file, "some other text, longer than a digest is, which is 32 bytes");
-        assertRefused(file + ": not an etcd snapshot: it has no bbolt database header");
+        assertRejected(file + ": not an etcd snapshot: it has no bbolt database header");
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-        assertRefused(file + " is corrupt");
+        assertRejected(file + " is corrupt");
         Files.write(file, Arrays.copyOf(whole, 12));
-        assertRefused(file + " is corrupt");
+        assertRejected(file + " is corrupt");
         whole[15] ^= 1;
         Files.write(file, whole);
-        assertRefused(file + " is corrupt");
+        assertRejected(file + " is corrupt");
         Files.write(file, saved(4));
-        assertRefused(file + " was saved by a newer version of e3fx");
+        assertRejected(file + " was saved by a newer version of e3fx");
     }
 
-    private void assertRefused(String why) {
-        CommandRun ran = CommandRun.of(home, "up", "copy", "--from", file.toString());
-        assertThat(ran).isEqualTo(new CommandRun(1, "", "e3fx: " + why + "\n"));
+    private void assertRejected(String reason) {
+        CommandRun runResult = CommandRun.of(home, "up", "copy", "--from", file.toString());
+        assertThat(runResult).isEqualTo(new CommandRun(1, "", "e3fx: " + reason + "\n"));
         assertThat(home.resolve("clusters")).doesNotExist();
     }
 
     @Test
-    void aClusterThatExistsKeepsItsData() throws Exception {
+    void doesNotRestoreOverExistingCluster() throws Exception {
         Files.write(file, saved(2));
-        Path data = found();
+        Path data = createCluster();
 
-        CommandRun ran = CommandRun.of(home, "up", "demo", "--from", file.toString());
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).startsWith("e3fx: this cluster already exists: ");
+        CommandRun runResult = CommandRun.of(home, "up", "demo", "--from", file.toString());
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.err()).startsWith("e3fx: this cluster already exists: ");
 
         Files.writeString(file, "damaged");
-        ran = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", file.toString());
-        assertThat(ran.status()).isEqualTo(1);
+        runResult = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", file.toString());
+        assertThat(runResult.status()).isEqualTo(1);
 
         Path inside = data.resolveSibling("saved");
         Files.write(inside, saved(2));
-        ran = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", inside.toString());
-        assertThat(ran.err())
+        runResult = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", inside.toString());
+        assertThat(runResult.err())
                 .isEqualTo("e3fx: " + inside + " is inside this cluster's directory: move it elsewhere first\n");
         assertThat(data).exists();
         assertThat(inside).exists();
     }
 
     @Test
-    void whatIsThereIsNotReplacedUnasked() throws Exception {
-        var _ = found();
+    void doesNotOverwriteFileWithoutConfirmation() throws Exception {
+        var _ = createCluster();
         Files.writeString(file, "mine");
 
-        CommandRun ran = CommandRun.of(home, "save", file.toString(), "demo");
-        assertThat(ran)
+        CommandRun runResult = CommandRun.of(home, "save", file.toString(), "demo");
+        assertThat(runResult)
                 .isEqualTo(new CommandRun(
                         1,
                         "",
@@ -101,7 +101,7 @@ class SavedFileTest {
     }
 
     /** Creates a stopped cluster that has data. */
-    private Path found() throws Exception {
+    private Path createCluster() throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("demo"));
         return Files.createDirectories(folder.resolve("etcd1.etcd"));
     }

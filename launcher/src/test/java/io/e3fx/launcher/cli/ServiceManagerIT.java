@@ -27,17 +27,17 @@ class ServiceManagerIT {
     private Path folder;
 
     @Test
-    void aMemberTellsOnceThatItServes() throws Throwable {
-        assertTellsOnce(folder.resolve("notify").toString());
+    void memberNotifiesReadinessOnce() throws Throwable {
+        assertNotifiesOnce(folder.resolve("notify").toString());
     }
 
     @Test
-    void aSocketMayHaveNoFile() throws Throwable {
-        assertTellsOnce("@" + UUID.randomUUID());
+    void supportsAbstractSocket() throws Throwable {
+        assertNotifiesOnce("@" + UUID.randomUUID());
     }
 
     @Test
-    void theMembersOfALocalClusterDoNotSpeakForTheirOwner() throws Throwable {
+    void localMembersDoNotNotifyOnBehalfOfOwner() throws Throwable {
         Path home = folder.resolve("home");
         ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         String address = folder.resolve("notify").toString();
@@ -52,7 +52,7 @@ class ServiceManagerIT {
         }
     }
 
-    private void assertTellsOnce(String address) throws Throwable {
+    private void assertNotifiesOnce(String address) throws Throwable {
         List<Integer> ports = ClusterFixture.freePorts(2);
         String client = "http://127.0.0.1:" + ports.getFirst();
         String peer = "http://127.0.0.1:" + ports.getLast();
@@ -71,12 +71,12 @@ class ServiceManagerIT {
         try (NotifySocket socket = new NotifySocket(address)) {
             Process member = builder.start();
             try {
-                List<String> said = new ArrayList<>();
-                ClusterFixture.await("its word", ClusterFixture.PATIENCE, () -> {
-                    said.add(next(socket));
-                    return !said.getLast().isEmpty() || !member.isAlive();
+                List<String> printed = new ArrayList<>();
+                ClusterFixture.await("its word", ClusterFixture.TIMEOUT, () -> {
+                    printed.add(next(socket));
+                    return !printed.getLast().isEmpty() || !member.isAlive();
                 });
-                assertThat(said.getLast()).as(Files.readString(log)).isEqualTo("READY=1");
+                assertThat(printed.getLast()).as(Files.readString(log)).isEqualTo("READY=1");
             } finally {
                 member.destroy();
                 member.waitFor();

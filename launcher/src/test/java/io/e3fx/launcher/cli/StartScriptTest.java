@@ -36,7 +36,7 @@ class StartScriptTest {
     private Path lib;
 
     @BeforeEach
-    void layOut() throws IOException {
+    void createBuild() throws IOException {
         Path root = Files.createDirectories(folder.resolve("sources"));
         script = Files.copy(Path.of("../e3fx"), root.resolve("e3fx"));
         executable(script);
@@ -61,7 +61,7 @@ class StartScriptTest {
     }
 
     @Test
-    void anOrderGoesToTheLauncherWordByWord() throws Exception {
+    void passesArgumentsToLauncherUnchanged() throws Exception {
         CommandRun run = run(script, "up", "my cluster", "--json", "it's");
 
         assertThat(run.status()).isZero();
@@ -75,7 +75,7 @@ class StartScriptTest {
     }
 
     @Test
-    void itFindsItsFolderThroughLinks() throws Exception {
+    void findsItsDirectoryThroughSymlinks() throws Exception {
         Path elsewhere = Files.createDirectories(folder.resolve("bin"));
         Path absolute = Files.createSymbolicLink(elsewhere.resolve("absolute"), script);
         Path relative = Files.createSymbolicLink(elsewhere.resolve("e3fx"), absolute.getFileName());
@@ -86,7 +86,7 @@ class StartScriptTest {
     }
 
     @Test
-    void theCommandOfAnInstallationRunsTheJavaBesideIt() throws Exception {
+    void installedScriptUsesBundledJava() throws Exception {
         Path installed = Files.createDirectories(folder.resolve("opt/e3fx/bin")).getParent();
         Path java = Files.createDirectories(installed.resolve("lib/runtime/bin"));
         Files.move(folder.resolve("jdk/bin/java"), java.resolve("java"));
@@ -102,7 +102,7 @@ class StartScriptTest {
     }
 
     @Test
-    void aMemberIsStartedWithItsCacheWhereThereIsOne() throws Exception {
+    void startsMemberWithAotCacheIfPresent() throws Exception {
         assertThat(run(script, "node", "--name", "a").out())
                 .contains("\n-jar\n" + lib.toRealPath() + "/node/node-1.jar\n--name\na\n")
                 .doesNotContain("AOTCache");
@@ -117,7 +117,7 @@ class StartScriptTest {
     /** The JVM accepts the AOT cache only with the class path that it was created with. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void theWindowIsStartedWithItsCacheAndItsJarsInOrder() throws Exception {
+    void startsAppWithAotCacheAndOrderedClassPath() throws Exception {
         environment.put("DISPLAY", ":1");
         Path app = lib.resolve("app").toRealPath();
         for (String jar : List.of("b.jar", "a.jar", "B.jar")) {
@@ -136,7 +136,7 @@ class StartScriptTest {
 
     /** Java encodes file names according to the locale, and the C locale supports only ASCII. */
     @Test
-    void javaGetsALocaleThatKnowsAllLetters() throws Exception {
+    void replacesAsciiLocaleWithUtf8() throws Exception {
         environment.put("LC_ALL", "C");
         assertThat(run(script, "ls").out()).startsWith("locale: C.UTF-8\n");
 
@@ -145,7 +145,7 @@ class StartScriptTest {
     }
 
     @Test
-    void aLocaleThatKnowsThemStays() throws Exception {
+    void preservesUtf8Locale() throws Exception {
         environment.put("LC_ALL", "");
         environment.put("LANG", "C.UTF-8");
 
@@ -154,7 +154,7 @@ class StartScriptTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void withoutADisplayTheAppSaysSoAndNamesWhatWorks() throws Exception {
+    void reportsMissingDisplayAndSuggestsAlternatives() throws Exception {
         environment.put("DISPLAY", "");
         environment.put("WAYLAND_DISPLAY", "");
 
@@ -168,7 +168,7 @@ class StartScriptTest {
     }
 
     @Test
-    void aNewBuildRemovesOlderOnesButNotWhatEjectedFilesRunFrom() throws Exception {
+    void deletesOldBuildsUnlessEjectedFilesUseThem() throws Exception {
         Path runs = script.resolveSibling("packaging/target/run");
         Path ejected = Files.createDirectories(runs.resolve("20250101000000-2"));
         Files.createFile(ejected.resolve("ejected"));
@@ -190,7 +190,7 @@ class StartScriptTest {
 
     /** macOS has such a stub at {@code /usr/bin/java}. */
     @Test
-    void javaStubIsNotTakenForJdk() throws Exception {
+    void doesNotMistakeJavaStubForJdk() throws Exception {
         Path stubs = Files.createDirectories(folder.resolve("usr/bin"));
         for (String name : List.of("java", "javac")) {
             executable(Files.writeString(stubs.resolve(name), """

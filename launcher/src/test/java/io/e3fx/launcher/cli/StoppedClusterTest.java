@@ -24,7 +24,7 @@ class StoppedClusterTest {
     private Path folder;
 
     @BeforeEach
-    void found() throws Exception {
+    void createCluster() throws Exception {
         folder = ClusterFixture.prepare(home.resolve("clusters").resolve("demo"));
         Files.createDirectories(folder.resolve("etcd1.etcd").resolve("member"));
         Files.writeString(folder.resolve("etcd1.etcd").resolve("member").resolve("data"), "12345");
@@ -35,12 +35,12 @@ class StoppedClusterTest {
     }
 
     @Test
-    void psHasALineForEachMember() {
-        CommandRun ran = run("ps", "demo");
+    void psPrintsOneLinePerMember() {
+        CommandRun runResult = run("ps", "demo");
 
-        assertThat(ran.status()).isZero();
-        assertThat(ran.err()).isEmpty();
-        List<String> lines = ran.out().lines().toList();
+        assertThat(runResult.status()).isZero();
+        assertThat(runResult.err()).isEmpty();
+        List<String> lines = runResult.out().lines().toList();
         assertThat(lines).hasSize(5);
         assertThat(lines.getFirst().split(" {2,}"))
                 .containsExactly("Name", "Command", "State", "Role", "Term", "Raft index", "Memory", "Uptime", "Ports");
@@ -50,7 +50,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void theClusterIsNamedByAnOptionOrAVariableToo() {
+    void selectsClusterByOptionOrVariable() {
         String listed = run("ps", "demo").out();
 
         assertThat(run("ps", "--cluster", "demo").out()).isEqualTo(listed);
@@ -60,19 +60,19 @@ class StoppedClusterTest {
     }
 
     @Test
-    void twoClustersInOneCommandAreRefused() {
-        CommandRun ran = run("ps", "demo", "--cluster", "other");
+    void rejectsConflictingClusterNames() {
+        CommandRun runResult = run("ps", "demo", "--cluster", "other");
 
-        assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.out()).isEmpty();
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(2);
+        assertThat(runResult.out()).isEmpty();
+        assertThat(runResult.err())
                 .isEqualTo(
                         "e3fx ps: conflicting cluster names 'demo' and 'other': specify only one\nTry: e3fx ps --help\n");
         assertThat(run("ps", "demo", "--cluster", "demo").status()).isZero();
     }
 
     @Test
-    void aClusterThatIsNotThereIsALineWithTheNearest() {
+    void suggestsSimilarNameForUnknownCluster() {
         assertThat(run("ps", "dmo"))
                 .isEqualTo(new CommandRun(1, "", "e3fx: cluster 'dmo' does not exist: did you mean 'demo'?\n"));
         assertThat(run("down", "elsewhere").err())
@@ -84,17 +84,17 @@ class StoppedClusterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"up", "ps", "down", "reset", "status", "env", "doctor"})
-    void aNameThatLeadsElsewhereIsRefused(String command) {
-        CommandRun ran = run(command, "../demo");
+    void rejectsPathTraversalInClusterName(String command) {
+        CommandRun runResult = run(command, "../demo");
 
-        assertThat(ran.status()).isEqualTo(2);
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(2);
+        assertThat(runResult.err())
                 .startsWith("e3fx: invalid cluster name '../demo': ")
                 .hasLineCount(1);
     }
 
     @Test
-    void whatNeedsARunningClusterEndsWith3() {
+    void exitsWith3IfCommandNeedsRunningCluster() {
         String line = "e3fx: cluster 'demo' is not running: start it with 'e3fx up demo'\n";
 
         assertThat(run("down", "demo")).isEqualTo(new CommandRun(3, "", line));
@@ -110,7 +110,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void timesThatMakeNoSenseAreRefused() {
+    void rejectsInvalidDurations() {
         assertThat(run("isolate", "-c", "demo", "etcd1", "--for", "soon").err())
                 .startsWith(
                         "e3fx isolate: Invalid value for option '--for': invalid duration 'soon': use a form such as 200ms,");
@@ -122,7 +122,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void anUnknownMemberIsALineWithTheNearest() {
+    void suggestsSimilarNameForUnknownMember() {
         assertThat(run("start", "-c", "demo", "etdc2"))
                 .isEqualTo(new CommandRun(1, "", "e3fx: unknown member 'etdc2': did you mean 'etcd2'?\n"));
         assertThat(run("logs", "-c", "demo", "leader").err())
@@ -131,7 +131,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void statusAndLsAreTheSameInJson() {
+    void statusAndLsPrintJson() {
         assertThat(run("status", "demo", "--json").out())
                 .startsWith(
                         "{\"name\":\"demo\",\"health\":\"stopped\",\"keptBy\":\"nobody\",\"ownerPid\":null,\"leader\":null,"
@@ -147,7 +147,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void aHundredAndTwentySevenClustersAreListed() throws Exception {
+    void lists127Clusters() throws Exception {
         String record = Files.readString(folder.resolve("cluster.json"));
         for (int i : IntStream.range(1, 127).toArray()) {
             Path other = Files.createDirectories(home.resolve("clusters").resolve("c" + i));
@@ -159,7 +159,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void aDamagedFileOfOneClusterIsALineAndNoneOfItsBusiness() throws Exception {
+    void reportsCorruptClusterFileWithoutFailingLs() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{\"form");
         Files.delete(folder.resolve("cluster.json.copy"));
 
@@ -178,21 +178,21 @@ class StoppedClusterTest {
     }
 
     @Test
-    void aPortThatIsTwiceInAFileIsADamageOfThatClusterAlone() throws Exception {
+    void duplicatePortMarksOnlyThatClusterCorrupt() throws Exception {
         String members = "{\"format\":1,\"members\":[{\"name\":\"etcd1\",\"clientPort\":4001,\"peerPort\":4002},"
                 + "{\"name\":\"etcd2\",\"clientPort\":4001,\"peerPort\":4012}]}";
         Path other = Files.createDirectories(home.resolve("clusters").resolve("mended"));
         Files.writeString(other.resolve("cluster.json"), members);
 
-        CommandRun ran = run("ls");
+        CommandRun runResult = run("ls");
 
-        assertThat(ran.status()).isZero();
-        assertThat(ran.out()).containsPattern("demo +stopped").containsPattern("mended +corrupt");
+        assertThat(runResult.status()).isZero();
+        assertThat(runResult.out()).containsPattern("demo +stopped").containsPattern("mended +corrupt");
         assertThat(run("ps", "mended").err()).contains("is corrupt").hasLineCount(1);
     }
 
     @Test
-    void halfAStateFileIsMadeGoodByItsCopy() throws Exception {
+    void recoversTruncatedClusterFileFromCopy() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{\"form");
         Files.writeString(folder.resolve("processes.json"), "{\"etcd1\":");
         Files.writeString(folder.resolve("owner"), "");
@@ -221,7 +221,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void coloursAreForTerminalsAlone() throws Exception {
+    void usesColoursOnlyOnTerminals() throws Exception {
         Files.writeString(folder.resolve("etcd1.log"), "2026-01-01 10:00:00.001 INFO one\n");
         Map<String, String> plain = Map.of("E3FX_HOME", home.toString());
         Map<String, String> noColor = Map.of("E3FX_HOME", home.toString(), "NO_COLOR", "1");
@@ -237,12 +237,12 @@ class StoppedClusterTest {
     }
 
     @Test
-    void resetAsksAndKeepsSizeAndPorts() {
+    void resetPromptsAndPreservesSizeAndPorts() {
         Path data = folder.resolve("etcd1.etcd");
 
-        CommandRun refused = run("reset", "demo");
-        assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err())
+        CommandRun rejected = run("reset", "demo");
+        assertThat(rejected.status()).isEqualTo(1);
+        assertThat(rejected.err())
                 .startsWith("e3fx: this deletes the data of cluster 'demo' (")
                 .endsWith("): pass --yes to confirm, because there is no terminal for a prompt\n");
         assertThat(CommandRun.onTerminal(home, "n\n", "reset", "demo").err())
@@ -261,7 +261,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void upRefusesWhatItCannotFound() throws Exception {
+    void upRejectsInvalidOrConflictingOptions() throws Exception {
         assertThat(run("up", "-m", "4"))
                 .isEqualTo(new CommandRun(
                         2, "", "e3fx up: a cluster must have 1, 3, 5 or 7 members, not 4\nTry: e3fx up --help\n"));
@@ -282,19 +282,19 @@ class StoppedClusterTest {
         assertThat(run("up", "even", "-p", "4051").err()).contains("already exists with different ports");
 
         Path file = Files.writeString(home.resolve("file"), "");
-        CommandRun ran = CommandRun.of(file, "up");
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err())
+        CommandRun runResult = CommandRun.of(file, "up");
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.err())
                 .startsWith("e3fx: cannot use the directory " + file)
                 .hasLineCount(1);
     }
 
     @Test
-    void ejectPrintsTheCommandsOfWhomItIsAskedFor() {
-        CommandRun ran = run("eject", "-c", "demo", "--format", "Procfile", "etcd3");
+    void ejectPrintsCommandsOfSelectedMembers() {
+        CommandRun runResult = run("eject", "-c", "demo", "--format", "Procfile", "etcd3");
 
-        assertThat(ran.status()).isZero();
-        assertThat(ran.out())
+        assertThat(runResult.status()).isZero();
+        assertThat(runResult.out())
                 .contains("\netcd3: ")
                 .contains("--data-dir '" + folder.toString().replace("'", "'\\''") + "/etcd3.etcd'")
                 .doesNotContain("\netcd1: ");
@@ -303,7 +303,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void ejectKeepsTheBuildThatItNamesOrSaysThatItCannot() throws Exception {
+    void ejectMarksBuildAsInUseOrWarns() throws Exception {
         Path build = Files.createDirectories(home.resolve("build"));
         System.setProperty(EjectCommand.BUILD_FOLDER, build.toString());
         try {
@@ -311,9 +311,9 @@ class StoppedClusterTest {
             assertThat(build.resolve("ejected")).isNotEmptyFile();
 
             System.setProperty(EjectCommand.BUILD_FOLDER, build.resolve("gone").toString());
-            CommandRun ran = run("eject", "-c", "demo");
-            assertThat(ran.status()).isZero();
-            assertThat(ran.err())
+            CommandRun runResult = run("eject", "-c", "demo");
+            assertThat(runResult.status()).isZero();
+            assertThat(runResult.err())
                     .startsWith("e3fx: the output refers to the jars in " + build.resolve("gone"))
                     .hasLineCount(1);
         } finally {
@@ -322,7 +322,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void theVariablesAreTakenAwayInEachShellsWords() {
+    void unsetsVariablesInEachShellsSyntax() {
         assertThat(run("env", "--unset", "--shell", "sh").out())
                 .isEqualTo("unset E3FX_CLUSTER\nunset ETCDCTL_API\nunset ETCDCTL_ENDPOINTS\n");
         assertThat(CommandRun.of(Map.of("SHELL", "/usr/bin/fish"), "env", "-u").out())
@@ -332,11 +332,11 @@ class StoppedClusterTest {
     }
 
     @Test
-    void theDoctorLooksAtThePortsOfTheCluster() {
-        CommandRun ran = run("doctor", "demo");
+    void doctorChecksClusterPorts() {
+        CommandRun runResult = run("doctor", "demo");
 
-        assertThat(ran.out()).contains("java", "folder", "disk", "space", "open files");
-        assertThat(ran.out().lines().filter(line -> line.contains("free for etcd")))
+        assertThat(runResult.out()).contains("java", "folder", "disk", "space", "open files");
+        assertThat(runResult.out().lines().filter(line -> line.contains("free for etcd")))
                 .hasSize(6);
         assertThat(run("doctor", "demo", "--json").out())
                 .startsWith("[{\"check\":\"java\",\"verdict\":\"ok\",\"what\":\"Java ");

@@ -19,8 +19,8 @@ class UnderscoreHostTest {
     private Path folder;
 
     @Test
-    void aMemberIsAskedByTheNameThatItAdvertises() throws Exception {
-        try (FakeMember member = new FakeMember(UnderscoreHostTest::answer)) {
+    void connectsToAdvertisedHostWithUnderscore() throws Exception {
+        try (FakeMember member = new FakeMember(UnderscoreHostTest::respond)) {
             String port = ":" + member.endpoint().port();
             Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 " + HOST + "\n");
 
@@ -39,9 +39,9 @@ class UnderscoreHostTest {
         }
     }
 
-    private static void answer(FakeMember.Asked asked, OutputStream out) throws IOException {
-        boolean isMembers = asked.line().contains("/v2/members");
-        String port = asked.header("Host").orElseThrow().replaceFirst(".*:", ":");
+    private static void respond(FakeMember.RecordedRequest request, OutputStream out) throws IOException {
+        boolean isMembers = request.line().contains("/v2/members");
+        String port = request.header("Host").orElseThrow().replaceFirst(".*:", ":");
         String members = """
                 {"members":[{"id":"1","name":"a","peerURLs":[],"clientURLs":["http://%s%s"]}]}
                 """.formatted(HOST, port);

@@ -37,53 +37,53 @@ class UnwritableFolderIT {
     }
 
     @Test
-    void aFullDiskIsALine() throws Exception {
-        CommandRun ran = runOn(FULL, "up");
+    void reportsFullDiskInOneLine() throws Exception {
+        CommandRun runResult = runOn(FULL, "up");
 
-        assertThat(ran.status()).as(ran.out()).isEqualTo(1);
-        assertThat(ran.out())
+        assertThat(runResult.status()).as(runResult.out()).isEqualTo(1);
+        assertThat(runResult.out())
                 .startsWith("e3fx: cannot use the directory " + folder("default"))
                 .contains("No space left on device", "free disk space")
                 .hasLineCount(1);
     }
 
     @Test
-    void statusNamesAFullDiskAndDownStillWorks() throws Exception {
+    void statusReportsFullDiskAndDownStillWorks() throws Exception {
         String script = """
                 mount -t tmpfs -o size=16m none "$E3FX_HOME" && "$@" up -d -m 1 -p %d > /dev/null || exit
                 cat /dev/zero > "$E3FX_HOME/filler" 2> /dev/null
                 "$@" status; echo "status=$?"; "$@" down; echo "down=$?"; "$@" status
                 """.formatted(FreePorts.next());
 
-        CommandRun ran = runOn(script);
+        CommandRun runResult = runOn(script);
 
-        assertThat(ran.out())
+        assertThat(runResult.out())
                 .containsSubsequence(
                         "degraded", "the disk is full", "Free disk space", "status=4", "down=0", "stopped");
     }
 
     @Test
-    void aFolderThatCannotBeWrittenIsALine() throws Exception {
-        CommandRun ran = runOn(READ_ONLY, "up");
+    void reportsUnwritableDirectoryInOneLine() throws Exception {
+        CommandRun runResult = runOn(READ_ONLY, "up");
 
-        assertThat(ran.status()).as(ran.out()).isEqualTo(1);
-        assertThat(ran.out())
+        assertThat(runResult.status()).as(runResult.out()).isEqualTo(1);
+        assertThat(runResult.out())
                 .startsWith("e3fx: cannot use the directory " + folder("default"))
                 .contains("Read-only file system")
                 .hasLineCount(1);
     }
 
     @Test
-    void aClusterThatIsThereIsSeenAndNothingOfItIsBroken() throws Exception {
+    void existingClusterRemainsVisibleAndIntact() throws Exception {
         Path file = ClusterFixture.prepare(folder("demo")).resolve("cluster.json");
         String before = Files.readString(file);
 
         for (String command : List.of("up", "reset", "down")) {
             String[] line =
                     command.equals("reset") ? new String[] {"reset", "demo", "--yes"} : new String[] {command, "demo"};
-            CommandRun ran = runOn(READ_ONLY, line);
-            assertThat(ran.status()).as(ran.out()).isIn(1, 3);
-            assertThat(ran.out()).startsWith("e3fx: ").hasLineCount(1);
+            CommandRun runResult = runOn(READ_ONLY, line);
+            assertThat(runResult.status()).as(runResult.out()).isIn(1, 3);
+            assertThat(runResult.out()).startsWith("e3fx: ").hasLineCount(1);
         }
         assertThat(runOn(READ_ONLY, "ls").out()).containsPattern("demo +stopped");
         assertThat(runOn(READ_ONLY, "ps", "demo").status()).isZero();

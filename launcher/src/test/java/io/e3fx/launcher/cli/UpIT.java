@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -65,12 +65,12 @@ class UpIT {
     }
 
     @Test
-    void itSaysHowToUseTheClusterAndStopsItWhenToldTo() throws Exception {
+    void printsUsageExamplesAndStopsClusterOnSignal() throws Exception {
         awaitLine(SERVING);
-        String said = Files.readString(output);
-        assertThat(said).contains("Member", "etcd1", "etcd2", "etcd3", "leader", "--initial-cluster");
-        assertThat(CURL.matcher(said).results()).hasSize(3);
-        Matcher curl = CURL.matcher(said);
+        String printed = Files.readString(output);
+        assertThat(printed).contains("Member", "etcd1", "etcd2", "etcd3", "leader", "--initial-cluster");
+        assertThat(CURL.matcher(printed).results()).hasSize(3);
+        Matcher curl = CURL.matcher(printed);
         assertThat(curl.find()).isTrue();
         try (V2Client client = new V2Client(List.of(Endpoint.parse(curl.group(1))))) {
             client.set("/foo", "Hello foo");
@@ -100,7 +100,7 @@ class UpIT {
     }
 
     @Test
-    void whenItIsKilledItsMembersEndAndTheNextOneFindsTheirData() throws Exception {
+    void membersExitWithKilledOwnerAndKeepTheirData() throws Exception {
         awaitLine(SERVING);
         try (V2Client client = new V2Client(List.of(firstEndpoint()))) {
             client.set("/kept", "yes");
@@ -119,7 +119,7 @@ class UpIT {
     }
 
     @Test
-    void theDeathOfAMemberAndANewLeaderAreOneLineEach() throws Exception {
+    void reportsMemberCrashAndNewLeaderInOneLineEach() throws Exception {
         awaitLine(SERVING);
         int linesBefore = Files.readAllLines(output).size();
         List<String> followers = FOLLOWER.matcher(Files.readString(output))
@@ -135,8 +135,8 @@ class UpIT {
         assertThat(CommandRun.of(home, "lead", next).status()).isZero();
         awaitLine(next + " is the leader");
 
-        List<String> said = Files.readAllLines(output);
-        assertThat(said.subList(linesBefore, said.size()))
+        List<String> printed = Files.readAllLines(output);
+        assertThat(printed.subList(linesBefore, printed.size()))
                 .satisfiesExactly(
                         line -> assertThat(line).matches(CLOCK + victim + " was killed"),
                         line -> assertThat(line).matches(CLOCK + next + " is the leader"));
@@ -144,7 +144,7 @@ class UpIT {
 
     @ParameterizedTest
     @CsvSource({"INT, 130", "TERM, 143"})
-    void endedBeforeItServesItStopsTheMembersAndHasTheStatusOfTheSignal(String signal, int status) throws Exception {
+    void signalDuringStartupStopsMembersAndSetsExitStatus(String signal, int status) throws Exception {
         assumeThat(isIgnored(signal))
                 .as("who runs the tests has " + signal + " ignored")
                 .isFalse();
@@ -156,16 +156,16 @@ class UpIT {
                 .isZero();
 
         assertThat(up.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        String said = Files.readString(output);
-        assertThat(up.exitValue()).as(said).isEqualTo(status);
+        String printed = Files.readString(output);
+        assertThat(up.exitValue()).as(printed).isEqualTo(status);
         assertThat(members()).isEmpty();
-        assertThat(said)
+        assertThat(printed)
                 .endsWith("Stopped. The data is kept for the next 'up'.\n")
                 .doesNotContain("e3fx: ");
     }
 
     @Test
-    void whatWasWrittenIsThereWhenAllProcessesWereKilledAtOnce() throws Exception {
+    void writesSurviveKillingAllProcesses() throws Exception {
         awaitLine(SERVING);
         try (V2Client client = new V2Client(List.of(firstEndpoint()))) {
             client.set("/kept", "yes");
@@ -185,7 +185,7 @@ class UpIT {
     }
 
     @Test
-    void aMemberThatIsPausedEndsWithTheOthersWhenItsOwnerIsKilled() throws Exception {
+    void pausedMemberExitsWhenOwnerIsKilled() throws Exception {
         awaitLine(SERVING);
         List<ProcessHandle> members = members();
         assertThat(members).hasSize(3);
@@ -252,10 +252,10 @@ class UpIT {
     }
 
     private void awaitLine(String text) throws Exception {
-        ClusterFixture.await(text + " in " + output, PATIENCE, () -> {
-            String said = Files.readString(output);
-            assertThat(up.isAlive()).as(said).isTrue();
-            return said.contains(text);
+        ClusterFixture.await(text + " in " + output, TIMEOUT, () -> {
+            String printed = Files.readString(output);
+            assertThat(up.isAlive()).as(printed).isTrue();
+            return printed.contains(text);
         });
     }
 

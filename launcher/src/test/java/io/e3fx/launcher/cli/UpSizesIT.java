@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.ClusterFixture;
@@ -43,7 +43,7 @@ class UpSizesIT {
     }
 
     @Test
-    void oneMemberServesAgainByTheSameLineAndIsFoundedAnewByFresh() throws Exception {
+    void singleMemberRestartsWithSameArgumentsAndIsRecreatedByFresh() throws Exception {
         String base = Integer.toString(ClusterFixture.freePorts(1).getFirst());
         try (ServerSocket _ = listen(Integer.parseInt(base))) {
             up("-m", "1", "-p", base);
@@ -66,14 +66,14 @@ class UpSizesIT {
 
         up("--fresh", "--yes", "-p", base);
         try (V2Client client = client()) {
-            assertThatThrownBy(() -> client.get("/kept")).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> client.get("/kept")).isInstanceOf(RejectedException.class);
         }
         assertThat(clusterId()).as("another cluster").isNotEqualTo(clusterId);
         assertThat(run("ls").out()).contains("1 of 1");
     }
 
     @Test
-    void membersHaveTheWhitelistAlsoLaterAndNoOptionsOfOtherPrograms() throws Exception {
+    void membersKeepHostWhitelistAndIgnoreInheritedJvmOptions() throws Exception {
         List<String> others = List.of(
                 "env", "JAVA_TOOL_OPTIONS=-Dfor=others", "_JAVA_OPTIONS=-Dfor=others", "JDK_JAVA_OPTIONS=-Dfor=others");
         CommandRun first = CommandProcess.runWithin(
@@ -100,7 +100,7 @@ class UpSizesIT {
     }
 
     @Test
-    void fiveMembersServe() throws Exception {
+    void startsFiveMembers() throws Exception {
         up("-m", "5", "-p", Integer.toString(ClusterFixture.freePorts(1).getFirst()));
 
         assertThat(run("status", "demo").status()).isZero();
@@ -116,8 +116,8 @@ class UpSizesIT {
         arguments[1] = "demo";
         arguments[2] = "--detach";
         System.arraycopy(options, 0, arguments, 3, options.length);
-        CommandRun ran = CommandProcess.run(home, arguments);
-        assertThat(ran.status()).as(ran.out()).isZero();
+        CommandRun runResult = CommandProcess.run(home, arguments);
+        assertThat(runResult.status()).as(runResult.out()).isZero();
     }
 
     private V2Client client() throws Exception {
@@ -135,7 +135,7 @@ class UpSizesIT {
     }
 
     private ClusterLayout layout() throws Exception {
-        return new ClusterHome(home).cluster("demo").look().layout();
+        return new ClusterHome(home).cluster("demo").readStatus().layout();
     }
 
     private CommandRun run(String... arguments) {

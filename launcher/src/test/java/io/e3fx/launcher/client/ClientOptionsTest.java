@@ -19,7 +19,7 @@ class ClientOptionsTest {
             "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v\",\"modifiedIndex\":1,\"createdIndex\":1}}";
 
     @Test
-    void credentialsGoWithEachRequest() throws Exception {
+    void sendsCredentialsWithEachRequest() throws Exception {
         ClientOptions options = ClientOptions.defaults().withCredentials(new Credentials("ülrich", "a:b"));
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = new V2Client(List.of(member.endpoint()), options)) {
@@ -30,7 +30,7 @@ class ClientOptionsTest {
     }
 
     @Test
-    void nobodyIsNamedWithoutCredentials() throws Exception {
+    void omitsAuthorizationWithoutCredentials() throws Exception {
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = new V2Client(List.of(member.endpoint()))) {
             client.set("/k", "v");
@@ -40,32 +40,32 @@ class ClientOptionsTest {
     }
 
     @Test
-    void aPasswordIsInNoText() {
+    void toStringOmitsPassword() {
         assertThat(new Credentials("root", "secret")).hasToString("Credentials[user=root]");
     }
 
     @Test
-    void aUserHasANameWithoutAColon() {
+    void rejectsUserNameWithColon() {
         assertThatThrownBy(() -> new Credentials("", "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Credentials("a:b", "x")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void theListenerIsToldOfEachTry() throws Exception {
-        List<String> told = new ArrayList<>();
+    void notifiesListenerOfEachAttempt() throws Exception {
+        List<String> reported = new ArrayList<>();
         ClientOptions options = ClientOptions.defaults()
-                .withListener((method, url, body) -> told.add(method + " " + url.getPath() + " " + body.orElse("-")));
+                .withListener((method, url, body) -> reported.add(method + " " + url.getPath() + " " + body.orElse("-")));
         try (FakeMember member = FakeMember.json(200, SET);
-                V2Client client = new V2Client(List.of(Clients.nobody(), member.endpoint()), options)) {
+                V2Client client = new V2Client(List.of(Clients.unreachable(), member.endpoint()), options)) {
             client.set("/k", "v w");
             client.get("/k");
         }
 
-        assertThat(told).containsExactly("PUT /v2/keys/k value=v+w", "PUT /v2/keys/k value=v+w", "GET /v2/keys/k -");
+        assertThat(reported).containsExactly("PUT /v2/keys/k value=v+w", "PUT /v2/keys/k value=v+w", "GET /v2/keys/k -");
     }
 
     @Test
-    void theListenerIsToldHowEachTryEnded() throws Exception {
+    void notifiesListenerOfEachAttemptsOutcome() throws Exception {
         List<Exchange> ended = new CopyOnWriteArrayList<>();
         RequestListener listener = new RequestListener() {
             @Override
@@ -76,11 +76,11 @@ class ClientOptionsTest {
                 ended.add(exchange);
             }
         };
-        Endpoint nobody = Clients.nobody();
+        Endpoint unreachable = Clients.unreachable();
         ClientOptions options = ClientOptions.defaults().withListener(listener);
         try (FakeMember member = FakeMember.json(200, SET);
                 FakeMember cut = new FakeMember((_, _) -> FakeMember.Script.cut());
-                V2Client client = new V2Client(List.of(nobody, member.endpoint()), options);
+                V2Client client = new V2Client(List.of(unreachable, member.endpoint()), options);
                 V2Client other = new V2Client(List.of(cut.endpoint()), options)) {
             client.set("/k", "v w");
             assertThatThrownBy(() -> other.set("/k", "v")).isInstanceOf(OutcomeUnknownException.class);
@@ -89,7 +89,7 @@ class ClientOptionsTest {
         assertThat(ended)
                 .extracting(e -> e.status().orElse(0), e -> e.body().orElseThrow())
                 .containsExactly(tuple(0, "value=v+w"), tuple(200, "value=v+w"), tuple(0, "value=v"));
-        assertThat(ended.get(0).url().getPort()).isEqualTo(nobody.uri().getPort());
+        assertThat(ended.get(0).url().getPort()).isEqualTo(unreachable.uri().getPort());
         assertThat(ended.get(0).problem()).isPresent();
         assertThat(ended.get(1).problem()).isEmpty();
         assertThat(ended.get(1).duration()).isPositive();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.e3fx.launcher.client.FakeMember.Asked;
+import io.e3fx.launcher.client.FakeMember.RecordedRequest;
 import io.e3fx.launcher.client.v2.Clients;
 import io.e3fx.launcher.client.v2.V2Client;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class ClusterIdentityTest {
 
     @BeforeEach
     void start() throws IOException {
-        member = new FakeMember(this::answer);
+        member = new FakeMember(this::respond);
         client = new V2Client(
                 List.of(member.endpoint()), ClientOptions.defaults().withCluster(identity));
     }
@@ -42,7 +42,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void anAnswerOfAnotherClusterIsNone() throws Exception {
+    void rejectsResponseFromAnotherCluster() throws Exception {
         client.get("/a");
         assertThat(identity.id()).contains("aa");
         clusterId = "bb";
@@ -52,12 +52,12 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aReadGoesOnToAMemberOfTheSameCluster() throws Exception {
+    void readFailsOverToMemberOfSameCluster() throws Exception {
         client.get("/a");
-        try (FakeMember stranger = new FakeMember(
+        try (FakeMember unknownPeer = new FakeMember(
                         (_, out) -> FakeMember.write(out, 200, "application/json", "X-Etcd-Cluster-Id: bb\r\n", "{}"));
                 V2Client both = new V2Client(
-                        List.of(stranger.endpoint(), member.endpoint()),
+                        List.of(unknownPeer.endpoint(), member.endpoint()),
                         ClientOptions.defaults().withCluster(identity))) {
             assertThat(both.get("/a").endpoint()).isEqualTo(member.endpoint());
         }
@@ -72,7 +72,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aLowerIndexIsAnotherClusterOfTheSameId() throws Exception {
+    void treatsLowerIndexAsRecreatedCluster() throws Exception {
         client.get("/a");
         etcdIndex = 5;
         assertThat(client.get("/a").etcdIndex()).as("a read may be old").hasValue(5);
@@ -81,7 +81,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aMemberThatWentBackGetsNoWriteWhenItsIndexHasRisenAgain() throws Exception {
+    void sendsNoWriteToResetMemberEvenAfterItsIndexRecovers() throws Exception {
         client.get("/a");
         assertThat(identity.retireIfRolledBack()).isEmpty();
         etcdIndex = 5;
@@ -91,7 +91,7 @@ class ClusterIdentityTest {
         assertThat(member.lines()).noneMatch(line -> line.startsWith("PUT"));
 
         assertThat(identity.retireIfRolledBack()).contains(new ClusterIdentity.Rollback(20, 5));
-        try (FakeMember later = new FakeMember(this::answer)) {
+        try (FakeMember later = new FakeMember(this::respond)) {
             assertThat(failure(() -> client.via(later.endpoint()).set("/a", "1")))
                     .isEqualTo(Attempt.Kind.OTHER_CLUSTER);
         }
@@ -106,7 +106,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aMemberIsAskedAgainWhoItIsAfterItWasLost() throws Exception {
+    void verifiesIdentityAgainAfterConnectionLoss() throws Exception {
         client.set("/a", "1");
         identity.lost(member.endpoint());
         client.set("/a", "2");
@@ -114,7 +114,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aClientOfAnyClusterAsksNothingElse() throws Exception {
+    void unpinnedClientSendsNoExtraRequests() throws Exception {
         try (V2Client any = Clients.client(member.endpoint())) {
             any.set("/a", "1");
             clusterId = "bb";
@@ -124,7 +124,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void whatOneClientHasHeardHoldsForAllOfTheConnection() throws Exception {
+    void sharesIdentityAmongClientsOfOneConnection() throws Exception {
         client.get("/a");
         clusterId = "bb";
         try (V2Client other = new V2Client(
@@ -133,9 +133,9 @@ class ClusterIdentityTest {
         }
     }
 
-    private void answer(Asked asked, OutputStream out) throws IOException {
+    private void respond(RecordedRequest request, OutputStream out) throws IOException {
         String headers = "X-Etcd-Cluster-Id: " + clusterId + "\r\nX-Etcd-Index: " + etcdIndex + "\r\n";
-        if (!asked.line().contains("quorum=true")) {
+        if (!request.line().contains("quorum=true")) {
             String node = "{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":4,\"createdIndex\":4}";
             String body = "{\"action\":\"get\",\"node\":" + node + "}";
             FakeMember.write(out, 200, "application/json", headers, body);
@@ -152,8 +152,8 @@ class ClusterIdentityTest {
         }
     }
 
-    private static Attempt.Kind failure(org.assertj.core.api.ThrowableAssert.ThrowingCallable ask) {
-        return catchThrowableOfType(UnavailableException.class, ask)
+    private static Attempt.Kind failure(org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
+        return catchThrowableOfType(UnavailableException.class, call)
                 .attempts()
                 .getLast()
                 .kind();

@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class FakeMember implements AutoCloseable {
 
-    public record Asked(String line, List<String> headers, String body) {
+    public record RecordedRequest(String line, List<String> headers, String body) {
         public Optional<String> header(String name) {
             String prefix = name.toLowerCase(java.util.Locale.ROOT) + ": ";
             return headers.stream()
@@ -36,7 +36,7 @@ public final class FakeMember implements AutoCloseable {
     /** Writes the response to a request. */
     @FunctionalInterface
     public interface Script {
-        void answer(Asked asked, OutputStream out) throws IOException;
+        void respond(RecordedRequest request, OutputStream out) throws IOException;
 
         /** Closes the connection immediately. */
         static void cut() throws IOException {
@@ -50,7 +50,7 @@ public final class FakeMember implements AutoCloseable {
 
     private final ServerSocket server;
     private final Script script;
-    private final List<Asked> requests = new CopyOnWriteArrayList<>();
+    private final List<RecordedRequest> requests = new CopyOnWriteArrayList<>();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     public FakeMember(Script script) throws IOException {
@@ -105,14 +105,14 @@ public final class FakeMember implements AutoCloseable {
     }
 
     /** Returns the requests received so far. */
-    public List<Asked> requests() {
+    public List<RecordedRequest> requests() {
         return requests;
     }
 
     /** The request lines so far, without the HTTP version. */
     public List<String> lines() {
         return requests.stream()
-                .map(asked -> asked.line().replace(" HTTP/1.1", ""))
+                .map(request -> request.line().replace(" HTTP/1.1", ""))
                 .toList();
     }
 
@@ -154,12 +154,12 @@ public final class FakeMember implements AutoCloseable {
                 for (String header = line(in); !header.isEmpty(); header = line(in)) {
                     headers.add(header);
                 }
-                Asked head = new Asked(line, headers, "");
+                RecordedRequest head = new RecordedRequest(line, headers, "");
                 int length =
                         head.header("Content-Length").map(Integer::parseInt).orElse(0);
-                Asked asked = new Asked(line, headers, new String(in.readNBytes(length), StandardCharsets.UTF_8));
-                requests.add(asked);
-                script.answer(asked, socket.getOutputStream());
+                RecordedRequest request = new RecordedRequest(line, headers, new String(in.readNBytes(length), StandardCharsets.UTF_8));
+                requests.add(request);
+                script.respond(request, socket.getOutputStream());
             }
         } catch (IOException | UncheckedIOException e) {
             // The client disconnected, or the script closed the connection.

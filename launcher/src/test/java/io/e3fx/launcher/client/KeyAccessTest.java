@@ -94,7 +94,7 @@ class KeyAccessTest {
     void aReadOnlyConnectionSendsNoWrite(ApiVersion api) {
         KeyAccess keys = connect(api, kit.options().withWriting(() -> false));
 
-        assertThat(keys.write(CREATE)).isEqualTo(new WriteOutcome.Rejected(new RefusedException(EtcdError.READ_ONLY)));
+        assertThat(keys.write(CREATE)).isEqualTo(new WriteOutcome.Rejected(new RejectedException(EtcdError.READ_ONLY)));
         assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest::isWrite);
     }
 

@@ -58,11 +58,11 @@ class WriteRuleTest {
             List<ThrowingCallable> writes = List.of(
                     () -> Writes.applied(v2, write),
                     () -> Writes.applied(v2.via(endpoints.getFirst()), write),
-                    () -> v3.calls().ask(V3Method.TXN, TxnRequest.getDefaultInstance()));
+                    () -> v3.calls().call(V3Method.TXN, TxnRequest.getDefaultInstance()));
             for (ThrowingCallable call : writes) {
                 assertThatThrownBy(call)
                         .isInstanceOfSatisfying(
-                                RefusedException.class,
+                                RejectedException.class,
                                 e -> assertThat(e.is(Reason.READ_ONLY)).isTrue());
             }
         }
@@ -80,7 +80,7 @@ class WriteRuleTest {
         "HEAD, /v2/keys, true",
         "GET, /version, true"
     })
-    void aRequestAsItIsGoesOutOnlyIfItReads(String method, String target, boolean isRead) throws Exception {
+    void readOnlyConnectionSendsRawRequestOnlyIfItIsARead(String method, String target, boolean isRead) throws Exception {
         RawRequest request =
                 RawRequest.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
         try (V2Client client = new V2Client(endpoints, READ_ONLY)) {
@@ -88,7 +88,7 @@ class WriteRuleTest {
                 assertThat(client.send(request).status()).isEqualTo(200);
                 assertThat(received).containsExactly(method + " " + target);
             } else {
-                assertThatThrownBy(() -> client.send(request)).isInstanceOf(RefusedException.class);
+                assertThatThrownBy(() -> client.send(request)).isInstanceOf(RejectedException.class);
                 assertThat(received).isEmpty();
             }
         }

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.clients;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.ClusterFixture.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,7 +10,7 @@ import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;
@@ -69,7 +69,7 @@ class JetcdIT {
         Path folder = ClusterFixture.prepare(temporary.resolve("cluster"));
         cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {});
         cluster.start();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
     }
 
     @AfterAll
@@ -112,9 +112,9 @@ class JetcdIT {
                 .containsExactly(bytes("1"));
 
         assertThat(replace(keys, "2", "4").isSucceeded()).isTrue();
-        TxnResponse refused = replace(keys, "2", "5");
-        assertThat(refused.isSucceeded()).isFalse();
-        assertThat(refused.getGetResponses().getFirst().getKvs())
+        TxnResponse rejected = replace(keys, "2", "5");
+        assertThat(rejected.isSucceeded()).isFalse();
+        assertThat(rejected.getGetResponses().getFirst().getKvs())
                 .extracting(KeyValue::getValue)
                 .containsExactly(bytes("4"));
 
@@ -138,7 +138,7 @@ class JetcdIT {
 
     /** One watcher is pinned to each member, including the killed leader, and another uses all endpoints. */
     @Test
-    void watchesGoOnWhenTheLeaderDies() throws Exception {
+    void watchesSurviveLeaderFailure() throws Exception {
         MemberLayout leader = leader();
         List<MemberLayout> others = new ArrayList<>(members());
         others.remove(leader);
@@ -151,7 +151,7 @@ class JetcdIT {
             }
             write(writing, 0, 10);
             awaitKeys(seen, 10);
-            cluster.orders().carryOut(new Order.Kill(leader.name()));
+            cluster.orders().executeCommand(new ClusterCommand.Kill(leader.name()));
             write(writing, 10, 20);
             cluster.start(leader.name());
             awaitKeys(seen, 20);
@@ -159,7 +159,7 @@ class JetcdIT {
             awaitKeys(seen, 30);
         } finally {
             watching.forEach(Client::close);
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
         }
     }
 
@@ -174,7 +174,7 @@ class JetcdIT {
                                 .isPrefix(true)
                                 .withRevision(revision + 1)
                                 .build(),
-                        answer -> answer.getEvents()
+                        response -> response.getEvents()
                                 .forEach(event ->
                                         seen.add(event.getKeyValue().getKey().toString())));
         return seen;
@@ -184,7 +184,7 @@ class JetcdIT {
     private static void write(Client client, int from, int to) throws Exception {
         for (int i = from; i < to; i++) {
             ByteSequence key = bytes("watched/" + i);
-            await(key + " is written", PATIENCE, () -> {
+            await(key + " is written", TIMEOUT, () -> {
                 try {
                     done(client.getKVClient()
                             .txn()
@@ -203,13 +203,13 @@ class JetcdIT {
         List<String> expected =
                 IntStream.range(0, count).mapToObj(i -> "watched/" + i).toList();
         for (Queue<String> keys : seen) {
-            await("all events", PATIENCE, () -> keys.size() >= count);
+            await("all events", TIMEOUT, () -> keys.size() >= count);
             assertThat(keys).containsExactlyElementsOf(expected);
         }
     }
 
     @Test
-    void aLeaseLivesAsLongAsItIsRenewedAndTakesItsKeysAlong() throws Exception {
+    void leaseLivesWhileRenewedAndDeletesKeysOnExpiry() throws Exception {
         long lease = grant(client, TTL_SECONDS);
         ByteSequence key = bytes("leased");
         done(client.getKVClient()
@@ -219,13 +219,13 @@ class JetcdIT {
                 .watch(
                         key,
                         WatchOption.builder().withNoPut(true).build(),
-                        answer -> answer.getEvents().forEach(_ -> end.complete(System.nanoTime())));
+                        response -> response.getEvents().forEach(_ -> end.complete(System.nanoTime())));
         Queue<Long> renewals = new ConcurrentLinkedQueue<>();
         try (CloseableClient _ = client.getLeaseClient()
                 .keepAlive(
-                        lease, Observers.observer((LeaseKeepAliveResponse answer) -> renewals.add(answer.getTTL())))) {
+                        lease, Observers.observer((LeaseKeepAliveResponse response) -> renewals.add(response.getTTL())))) {
             // jetcd renews the lease three times per TTL.
-            await("it is renewed", PATIENCE, () -> renewals.size() > 4);
+            await("it is renewed", TIMEOUT, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);
             assertThat(end).isNotDone();
         }
@@ -237,7 +237,7 @@ class JetcdIT {
     }
 
     @Test
-    void aLockIsHeldByOneAfterTheOther() throws Exception {
+    void lockPassesToNextWaiter() throws Exception {
         ByteSequence name = bytes("lock");
         try (Client second = connect(members().subList(1, 2));
                 Client third = connect(members().subList(2, 3))) {
@@ -261,7 +261,7 @@ class JetcdIT {
     }
 
     @Test
-    void anElectionIsWonByOneAfterTheOther() throws Exception {
+    void leadershipPassesToNextCandidate() throws Exception {
         ByteSequence name = bytes("election");
         Queue<String> observed = new ConcurrentLinkedQueue<>();
         try (Client second = connect(members().subList(1, 2));
@@ -270,18 +270,18 @@ class JetcdIT {
             Election election = client.getElectionClient();
             LeaderKey leader = done(election.campaign(name, grant(client, 60), bytes("first")))
                     .getLeader();
-            await("it is observed", PATIENCE, () -> observed.contains("first"));
+            await("it is observed", TIMEOUT, () -> observed.contains("first"));
             CompletableFuture<CampaignResponse> next =
                     second.getElectionClient().campaign(name, grant(second, 60), bytes("second"));
             awaitLine(name, 2);
             done(election.proclaim(leader, bytes("still first")));
-            await("it is observed", PATIENCE, () -> observed.contains("still first"));
+            await("it is observed", TIMEOUT, () -> observed.contains("still first"));
             assertThat(next).isNotDone();
 
             done(election.resign(leader));
             done(next);
             assertThat(done(election.leader(name)).getKv().getValue()).isEqualTo(bytes("second"));
-            await("it is observed", PATIENCE, () -> observed.contains("second"));
+            await("it is observed", TIMEOUT, () -> observed.contains("second"));
             assertThat(observed).containsExactly("first", "still first", "second");
         }
     }
@@ -289,8 +289,8 @@ class JetcdIT {
     private static Election.Listener observer(Queue<String> observed) {
         return new Election.Listener() {
             @Override
-            public void onNext(LeaderResponse answer) {
-                observed.add(answer.getKv().getValue().toString());
+            public void onNext(LeaderResponse response) {
+                observed.add(response.getKv().getValue().toString());
             }
 
             @Override
@@ -308,7 +308,7 @@ class JetcdIT {
                 GetOption.builder().isPrefix(true).withCountOnly(true).build();
         await(
                 length + " stand in line",
-                PATIENCE,
+                TIMEOUT,
                 () -> done(client.getKVClient().get(name.concat(bytes("/")), waiting))
                                 .getCount()
                         == length);
@@ -345,7 +345,7 @@ class JetcdIT {
         return ByteSequence.from(text, UTF_8);
     }
 
-    private static <T> T done(CompletableFuture<T> answer) throws Exception {
-        return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    private static <T> T done(CompletableFuture<T> response) throws Exception {
+        return response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 }

@@ -17,7 +17,7 @@ import io.e3fx.launcher.cluster.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.Order;
+import io.e3fx.launcher.cluster.ClusterCommand;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.io.IOException;
@@ -57,45 +57,45 @@ class PatroniIT {
 
     private int rows;
 
-    private record Scene(LocalCluster cluster, V2Client client, PatroniNode one, PatroniNode two) {}
+    private record Deployment(LocalCluster cluster, V2Client client, PatroniNode one, PatroniNode two) {}
 
     /** The steps of a test on a running Patroni pair. */
     private interface Scenario {
-        void play(Scene scene) throws Exception;
+        void play(Deployment deployment) throws Exception;
     }
 
     @Test
-    void aPairKeepsItsLeaderWhenOursIsKilledAndFailsOverWhenItsOwnIs() throws Exception {
-        withPair("etcd", scene -> {
-            assertThat(lease(scene.client()).value())
-                    .contains(Bytes.of(scene.one().name()));
-            keepsItsLeaderWhileOursIsKilled(scene);
-            failsOverWhenItsLeaderIsKilled(scene);
-            assertThat(lease(scene.client()).value())
-                    .contains(Bytes.of(scene.two().name()));
-            takesTheOldLeaderBackAsAReplica(scene);
+    void primarySurvivesEtcdElectionAndFailsOverWhenKilled() throws Exception {
+        withPair("etcd", deployment -> {
+            assertThat(lease(deployment.client()).value())
+                    .contains(Bytes.of(deployment.one().name()));
+            keepsItsLeaderWhileOursIsKilled(deployment);
+            failsOverWhenItsLeaderIsKilled(deployment);
+            assertThat(lease(deployment.client()).value())
+                    .contains(Bytes.of(deployment.two().name()));
+            takesTheOldLeaderBackAsAReplica(deployment);
         });
     }
 
     /** In an idle pair the expiry of the primary's lease is the last watch event, so the replica must get it at once. */
     @Test
     void anIdlePairFailsOverWithTheV3Api() throws Exception {
-        withPair("etcd3", scene -> {
-            awaitIdle(scene);
-            failsOverWhenItsLeaderIsKilled(scene);
-            takesTheOldLeaderBackAsAReplica(scene);
+        withPair("etcd3", deployment -> {
+            awaitIdle(deployment);
+            failsOverWhenItsLeaderIsKilled(deployment);
+            takesTheOldLeaderBackAsAReplica(deployment);
         });
     }
 
     /** Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each. */
-    private void awaitIdle(Scene scene) throws Exception {
+    private void awaitIdle(Deployment deployment) throws Exception {
         Map<List<ByteString>, Long> firstSeenNanos = new HashMap<>();
         ByteString zero = ByteString.copyFrom(new byte[1]);
         RangeRequest all =
                 RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
-        try (var v3 = new V3Client(scene.cluster().endpoints(), ClientOptions.defaults())) {
-            took("idle", ClusterFixture.PATIENCE, () -> {
-                List<ByteString> values = v3.calls().ask(V3Method.RANGE, all).value().getKvsList().stream()
+        try (var v3 = new V3Client(deployment.cluster().endpoints(), ClientOptions.defaults())) {
+            took("idle", ClusterFixture.TIMEOUT, () -> {
+                List<ByteString> values = v3.calls().call(V3Method.RANGE, all).value().getKvsList().stream()
                         .map(KeyValue::getValue)
                         .toList();
                 long since = firstSeenNanos.computeIfAbsent(values, _ -> System.nanoTime());
@@ -119,79 +119,79 @@ class PatroniIT {
                 PatroniNode two =
                         node("pg2", section, user, cluster, new PatroniNode.Ports(ports.get(2), ports.get(3)))) {
             cluster.start();
-            cluster.awaitReady(ClusterFixture.PATIENCE);
-            Scene scene = new Scene(cluster, client, one, two);
+            cluster.awaitReady(ClusterFixture.TIMEOUT);
+            Deployment deployment = new Deployment(cluster, client, one, two);
             try {
-                comesUp(scene);
-                scenario.play(scene);
+                comesUp(deployment);
+                scenario.play(deployment);
             } catch (Exception | AssertionError e) {
-                throw new AssertionError(e.getMessage() + "\n" + report(scene), e);
+                throw new AssertionError(e.getMessage() + "\n" + report(deployment), e);
             }
         }
     }
 
-    private void comesUp(Scene scene) throws Exception {
-        PatroniNode one = scene.one();
+    private void comesUp(Deployment deployment) throws Exception {
+        PatroniNode one = deployment.one();
         one.start();
-        took("first leader", ClusterFixture.PATIENCE, () -> leads(one, 1));
+        took("first leader", ClusterFixture.TIMEOUT, () -> leads(one, 1));
         one.sql("create table written (row int primary key)");
         write(one);
-        scene.two().start();
-        took("replica streams", ClusterFixture.PATIENCE, () -> streams(one, scene.two()));
-        awaitAllRowsOn(scene.two());
+        deployment.two().start();
+        took("replica streams", ClusterFixture.TIMEOUT, () -> streams(one, deployment.two()));
+        awaitAllRowsOn(deployment.two());
     }
 
     /** The primary must keep its role and accept writes throughout the e3fx election and several lease renewals. */
-    private void keepsItsLeaderWhileOursIsKilled(Scene scene) throws Exception {
-        String victim = ourLeader(scene.client()).orElseThrow();
-        scene.cluster().orders().carryOut(new Order.Kill(victim));
-        took("our next leader", ClusterFixture.PATIENCE, () -> {
-            write(scene.one());
-            return ourLeader(scene.client())
+    private void keepsItsLeaderWhileOursIsKilled(Deployment deployment) throws Exception {
+        String victim = ourLeader(deployment.client()).orElseThrow();
+        deployment.cluster().orders().executeCommand(new ClusterCommand.Kill(victim));
+        took("our next leader", ClusterFixture.TIMEOUT, () -> {
+            write(deployment.one());
+            return ourLeader(deployment.client())
                     .filter(name -> !name.equals(victim))
                     .isPresent();
         });
         for (int renewal = 1; renewal <= RENEWALS; renewal++) {
-            long before = lease(scene.client()).modRevision();
+            long before = lease(deployment.client()).modRevision();
             took("renewal " + renewal + " of the lease", FAILOVER_DEADLINE, () -> {
-                write(scene.one());
-                scene.one()
+                write(deployment.one());
+                deployment.one()
                         .status()
                         .ifPresent(status ->
                                 assertThat(status.isLeader()).as("pg1 leads").isTrue());
-                return lease(scene.client()).modRevision() > before;
+                return lease(deployment.client()).modRevision() > before;
             });
         }
-        awaitAllRowsOn(scene.two());
-        assertThat(leads(scene.one(), 1)).as("pg1 leads in timeline 1").isTrue();
-        assertThat(scene.one().log()).noneMatch(line -> line.contains("demot"));
-        assertThat(scene.one().log()).noneMatch(line -> line.contains("Demot"));
-        assertThat(scene.two().log()).noneMatch(line -> line.contains("promot"));
-        scene.cluster().start(victim);
-        scene.cluster().awaitReady(ClusterFixture.PATIENCE);
+        awaitAllRowsOn(deployment.two());
+        assertThat(leads(deployment.one(), 1)).as("pg1 leads in timeline 1").isTrue();
+        assertThat(deployment.one().log()).noneMatch(line -> line.contains("demot"));
+        assertThat(deployment.one().log()).noneMatch(line -> line.contains("Demot"));
+        assertThat(deployment.two().log()).noneMatch(line -> line.contains("promot"));
+        deployment.cluster().start(victim);
+        deployment.cluster().awaitReady(ClusterFixture.TIMEOUT);
     }
 
-    private void failsOverWhenItsLeaderIsKilled(Scene scene) throws Exception {
-        scene.one().kill();
-        took("failover", FAILOVER_DEADLINE, () -> leads(scene.two(), 2));
-        awaitAllRowsOn(scene.two());
-        write(scene.two());
+    private void failsOverWhenItsLeaderIsKilled(Deployment deployment) throws Exception {
+        deployment.one().kill();
+        took("failover", FAILOVER_DEADLINE, () -> leads(deployment.two(), 2));
+        awaitAllRowsOn(deployment.two());
+        write(deployment.two());
     }
 
-    private void takesTheOldLeaderBackAsAReplica(Scene scene) throws Exception {
-        scene.one().start();
+    private void takesTheOldLeaderBackAsAReplica(Deployment deployment) throws Exception {
+        deployment.one().start();
         took(
                 "old leader is a replica",
-                ClusterFixture.PATIENCE,
-                () -> scene.one()
+                ClusterFixture.TIMEOUT,
+                () -> deployment.one()
                                 .status()
                                 .filter(status -> status.isReplica() && status.timeline() == 2)
                                 .isPresent()
-                        && streams(scene.two(), scene.one()));
-        write(scene.two());
-        awaitAllRowsOn(scene.one());
-        awaitAllRowsOn(scene.two());
-        assertThat(leads(scene.two(), 2)).as("pg2 leads on").isTrue();
+                        && streams(deployment.two(), deployment.one()));
+        write(deployment.two());
+        awaitAllRowsOn(deployment.one());
+        awaitAllRowsOn(deployment.two());
+        assertThat(leads(deployment.two(), 2)).as("pg2 leads on").isTrue();
     }
 
     private PatroniNode node(
@@ -235,7 +235,7 @@ class PatroniIT {
 
     private void awaitAllRowsOn(PatroniNode node) throws Exception {
         ClusterFixture.await(
-                node.name() + " has all " + rows + " rows", ClusterFixture.PATIENCE, () -> hasAllRows(node));
+                node.name() + " has all " + rows + " rows", ClusterFixture.TIMEOUT, () -> hasAllRows(node));
     }
 
     private boolean hasAllRows(PatroniNode node) throws InterruptedException {
@@ -255,18 +255,18 @@ class PatroniIT {
         System.out.println("PatroniIT: " + what + " after " + millis + " ms");
     }
 
-    private static String report(Scene scene) throws IOException {
+    private static String report(Deployment deployment) throws IOException {
         StringBuilder report = new StringBuilder();
-        for (MemberLayout member : scene.cluster().layout().members()) {
+        for (MemberLayout member : deployment.cluster().layout().members()) {
             List<String> lines = Files.readAllLines(member.logFile());
             report.append("--- ")
                     .append(member.name())
                     .append(": ")
-                    .append(scene.cluster().status(member.name()))
+                    .append(deployment.cluster().status(member.name()))
                     .append('\n')
                     .append(String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size())))
                     .append('\n');
         }
-        return report + scene.one().lastLogLines() + scene.two().lastLogLines();
+        return report + deployment.one().lastLogLines() + deployment.two().lastLogLines();
     }
 }

@@ -28,7 +28,7 @@ final class PatroniNode implements AutoCloseable {
     private static final String PATRONI = "/usr/bin/patroni";
     private static final Path SERVERS = Path.of("/usr/lib/postgresql");
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(30);
-    private static final int TOLD_LOG_LINES = 30;
+    private static final int REPORTED_LOG_LINES = 30;
 
     private static final Pattern ROLE = Pattern.compile("\"role\": \"(\\w+)\"");
     private static final Pattern TIMELINE = Pattern.compile("\"timeline\": (\\d+)");
@@ -134,14 +134,14 @@ final class PatroniNode implements AutoCloseable {
                 .timeout(Duration.ofSeconds(5))
                 .build();
         try {
-            String answer = http.send(request, BodyHandlers.ofString()).body();
-            Matcher role = ROLE.matcher(answer);
-            Matcher timeline = TIMELINE.matcher(answer);
-            if (!answer.contains("\"state\": \"running\"") || !role.find() || !timeline.find()) {
+            String response = http.send(request, BodyHandlers.ofString()).body();
+            Matcher role = ROLE.matcher(response);
+            Matcher timeline = TIMELINE.matcher(response);
+            if (!response.contains("\"state\": \"running\"") || !role.find() || !timeline.find()) {
                 return Optional.empty();
             }
             Set<String> replicas =
-                    REPLICA.matcher(answer).results().map(hit -> hit.group(1)).collect(Collectors.toSet());
+                    REPLICA.matcher(response).results().map(hit -> hit.group(1)).collect(Collectors.toSet());
             return Optional.of(new Status(role.group(1), Integer.parseInt(timeline.group(1)), replicas));
         } catch (IOException e) {
             return Optional.empty();
@@ -184,7 +184,7 @@ final class PatroniNode implements AutoCloseable {
     /** Returns the end of the log, for assertion messages. */
     String lastLogLines() throws IOException {
         List<String> lines = log();
-        return lines.subList(Math.max(0, lines.size() - TOLD_LOG_LINES), lines.size()).stream()
+        return lines.subList(Math.max(0, lines.size() - REPORTED_LOG_LINES), lines.size()).stream()
                 .collect(Collectors.joining("\n", "--- last lines of " + name + ":\n", "\n"));
     }
 

@@ -36,7 +36,7 @@ class PythonEtcdIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"etcd", "etcd3"})
-    void theLibraryForPythonSeesNoDifferenceBetweenOursAndTheRealOne(String library) throws Exception {
+    void pythonClientBehavesTheSameOnE3fxAndEtcd(String library) throws Exception {
         assumeThat(isInstalled(library))
                 .as("%s is not installed; Debian has it in python3-%s", library, library)
                 .isTrue();
@@ -47,7 +47,7 @@ class PythonEtcdIT {
         try (LocalCluster ours = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             ours.start();
             try (RealEtcdCluster real = RealEtcdCluster.start(temporary.resolve("real"))) {
-                ours.awaitReady(ClusterFixture.PATIENCE);
+                ours.awaitReady(ClusterFixture.TIMEOUT);
                 Path script = script("python_" + library + ".py");
                 try (Run onReal = Run.of(script, real.endpoints(), temporary.resolve("real.txt"));
                         Run onOurs = Run.of(script, ours.layout().endpoints(), temporary.resolve("ours.txt"))) {
@@ -94,7 +94,7 @@ class PythonEtcdIT {
 
         /** Waits for the script to exit and returns its output, which is partial after a timeout. */
         List<String> lines() throws IOException, InterruptedException {
-            boolean ended = process.waitFor(ClusterFixture.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            boolean ended = process.waitFor(ClusterFixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             List<String> lines = new ArrayList<>(Files.readAllLines(output));
             if (!ended) {
                 lines.add("== still under way");

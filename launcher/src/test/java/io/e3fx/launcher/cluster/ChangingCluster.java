@@ -32,16 +32,16 @@ final class ChangingCluster implements AutoCloseable {
     private final NodeRuntime runtime;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final ConcurrentHashMap<String, Ship> ships = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, ClusterNode> nodes = new ConcurrentHashMap<>();
 
-    static final class Ship {
+    static final class ClusterNode {
         private final String name;
         private volatile int clientPort;
         private volatile int peerPort;
         private volatile String id = "";
         private volatile Optional<Process> process = Optional.empty();
 
-        private Ship(String name, int clientPort, int peerPort) {
+        private ClusterNode(String name, int clientPort, int peerPort) {
             this.name = name;
             this.clientPort = clientPort;
             this.peerPort = peerPort;
@@ -81,7 +81,7 @@ final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    record Answer(int status, String body) {}
+    record Response(int status, String body) {}
 
     ChangingCluster(Path folder) throws Exception {
         this.folder = folder;
@@ -90,30 +90,30 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Creates a member with free ports, without starting it. */
-    Ship build(String name) throws IOException {
+    ClusterNode build(String name) throws IOException {
         List<Integer> ports = ClusterFixture.freePorts(2);
-        Ship ship = new Ship(name, ports.get(0), ports.get(1));
-        ships.put(name, ship);
-        return ship;
+        ClusterNode node = new ClusterNode(name, ports.get(0), ports.get(1));
+        nodes.put(name, node);
+        return node;
     }
 
     /** Bootstraps the cluster and waits until all members are healthy. */
-    void found(List<Ship> founders, String... moreFlags) throws Exception {
-        for (Ship ship : founders) {
-            start(ship, "new", founders, moreFlags);
+    void bootstrap(List<ClusterNode> initialMembers, String... moreFlags) throws Exception {
+        for (ClusterNode node : initialMembers) {
+            start(node, "new", initialMembers, moreFlags);
         }
-        for (Ship ship : founders) {
-            awaitHealthy(ship);
+        for (ClusterNode node : initialMembers) {
+            awaitHealthy(node);
         }
-        for (Ship ship : founders) {
-            ship.id = idOf(ship);
+        for (ClusterNode node : initialMembers) {
+            node.id = idOf(node);
         }
     }
 
-    private String idOf(Ship ship) throws Exception {
-        try (V2Client client = new V2Client(List.of(ship.endpoint()))) {
+    private String idOf(ClusterNode node) throws Exception {
+        try (V2Client client = new V2Client(List.of(node.endpoint()))) {
             return client.members().value().stream()
-                    .filter(member -> member.name().equals(ship.name))
+                    .filter(member -> member.name().equals(node.name))
                     .map(Member::id)
                     .findFirst()
                     .orElseThrow();
@@ -121,16 +121,16 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Adds a member, retrying until the cluster accepts the change. */
-    void add(Ship through, Ship added) throws Exception {
-        ClusterFixture.await(added.name + " is added", ClusterFixture.PATIENCE, () -> {
-            Answer answer = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
-            if (answer.status() == 409) {
+    void add(ClusterNode through, ClusterNode added) throws Exception {
+        ClusterFixture.await(added.name + " is added", ClusterFixture.TIMEOUT, () -> {
+            Response response = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
+            if (response.status() == 409) {
                 // An earlier attempt timed out and was applied anyway.
                 return findId(through, added);
             }
-            Matcher id = ID.matcher(answer.body());
-            if (answer.status() != 201 || !id.find()) {
-                assertThat(answer.status()).as(answer.body()).isEqualTo(500);
+            Matcher id = ID.matcher(response.body());
+            if (response.status() != 201 || !id.find()) {
+                assertThat(response.status()).as(response.body()).isEqualTo(500);
                 return false;
             }
             added.id = id.group(1);
@@ -138,54 +138,54 @@ final class ChangingCluster implements AutoCloseable {
         });
     }
 
-    private static boolean findId(Ship through, Ship added) throws Exception {
+    private static boolean findId(ClusterNode through, ClusterNode added) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
             Optional<String> id = client.members().value().stream()
                     .filter(member -> member.peerUrls().contains(URI.create(added.peerUrl())))
                     .map(Member::id)
                     .findFirst();
-            id.ifPresent(found -> added.id = found);
+            id.ifPresent(bootstrap -> added.id = bootstrap);
             return id.isPresent();
         }
     }
 
     /** Removes a member, retrying until the cluster accepts the change, and waits for its process to exit. */
-    void remove(Ship through, Ship removed) throws Exception {
-        askToRemove(through, removed);
+    void remove(ClusterNode through, ClusterNode removed) throws Exception {
+        requestRemoval(through, removed);
         Process process = removed.process();
-        assertThat(process.waitFor(ClusterFixture.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(process.waitFor(ClusterFixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .as(removed.name + " ends")
                 .isTrue();
         assertThat(process.exitValue()).isZero();
         assertThat(log(removed).strip()).endsWith("the member has been permanently removed from the cluster");
     }
 
-    void askToRemove(Ship through, Ship removed) throws Exception {
-        ClusterFixture.await(removed.name + " is removed", ClusterFixture.PATIENCE, () -> {
-            Answer answer = send(through, "DELETE", "/v2/members/" + removed.id, "");
-            assertThat(answer.status()).as(answer.body()).isIn(204, 410, 500);
-            return answer.status() != 500;
+    void requestRemoval(ClusterNode through, ClusterNode removed) throws Exception {
+        ClusterFixture.await(removed.name + " is removed", ClusterFixture.TIMEOUT, () -> {
+            Response response = send(through, "DELETE", "/v2/members/" + removed.id, "");
+            assertThat(response.status()).as(response.body()).isIn(204, 410, 500);
+            return response.status() != 500;
         });
     }
 
     /** Starts a member. With the state {@code existing} and an empty data directory, it joins the given members. */
-    void start(Ship ship, String state, List<Ship> members, String... moreFlags) throws IOException {
+    void start(ClusterNode node, String state, List<ClusterNode> members, String... moreFlags) throws IOException {
         String initialCluster = members.stream()
                 .map(member -> member.name + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
         List<String> command = new ArrayList<>(runtime.command(List.of(
                 "--name",
-                ship.name,
+                node.name,
                 "--data-dir",
-                dataDir(ship).toString(),
+                dataDir(node).toString(),
                 "--listen-peer-urls",
-                ship.peerUrl(),
+                node.peerUrl(),
                 "--initial-advertise-peer-urls",
-                ship.peerUrl(),
+                node.peerUrl(),
                 "--listen-client-urls",
-                ship.clientUrl(),
+                node.clientUrl(),
                 "--advertise-client-urls",
-                ship.clientUrl(),
+                node.clientUrl(),
                 "--initial-cluster",
                 initialCluster,
                 "--initial-cluster-state",
@@ -196,24 +196,24 @@ final class ChangingCluster implements AutoCloseable {
                 "500",
                 "--exit-on-stdin-close")));
         command.addAll(List.of(moreFlags));
-        ship.process = Optional.of(new ProcessBuilder(command)
+        node.process = Optional.of(new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile(ship).toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile(node).toFile()))
                 .start());
     }
 
-    void kill(Ship ship) throws InterruptedException {
-        ship.process().destroyForcibly().waitFor();
+    void kill(ClusterNode node) throws InterruptedException {
+        node.process().destroyForcibly().waitFor();
     }
 
     /** Stops a member as a service manager does. */
-    void stop(Ship ship) throws InterruptedException {
-        ship.process().destroy();
-        assertThat(ship.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
+    void stop(ClusterNode node) throws InterruptedException {
+        node.process().destroy();
+        assertThat(node.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
 
     /** Registers a new peer port for a member, which takes effect at its next start. */
-    void move(Ship through, Ship moved) throws Exception {
+    void move(ClusterNode through, ClusterNode moved) throws Exception {
         int port = ClusterFixture.freePorts(1).getFirst();
         String body = "{\"peerURLs\":[\"http://127.0.0.1:" + port + "\"]}";
         assertThat(send(through, "PUT", "/v2/members/" + moved.id, body).status())
@@ -221,10 +221,10 @@ final class ChangingCluster implements AutoCloseable {
         moved.peerPort = port;
     }
 
-    void awaitHealthy(Ship ship) throws Exception {
-        try (V2Client client = new V2Client(List.of(ship.endpoint()))) {
-            ClusterFixture.await(ship.name + " is healthy", ClusterFixture.PATIENCE, () -> {
-                assertThat(ship.isAlive()).as(ship.name + " runs: " + log(ship)).isTrue();
+    void awaitHealthy(ClusterNode node) throws Exception {
+        try (V2Client client = new V2Client(List.of(node.endpoint()))) {
+            ClusterFixture.await(node.name + " is healthy", ClusterFixture.TIMEOUT, () -> {
+                assertThat(node.isAlive()).as(node.name + " runs: " + log(node)).isTrue();
                 return isHealthy(client);
             });
         }
@@ -239,18 +239,18 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Waits for a leader and returns it. */
-    Ship leader(Ship through) throws Exception {
+    ClusterNode leader(ClusterNode through) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
-            List<Ship> found = new ArrayList<>();
-            ClusterFixture.await("a leader", ClusterFixture.PATIENCE, () -> {
+            List<ClusterNode> bootstrap = new ArrayList<>();
+            ClusterFixture.await("a leader", ClusterFixture.TIMEOUT, () -> {
                 Optional<Member> leader = leaderSeenBy(client);
-                ships.values().stream()
-                        .filter(ship ->
-                                leader.filter(one -> one.id().equals(ship.id)).isPresent())
-                        .forEach(found::add);
-                return !found.isEmpty();
+                nodes.values().stream()
+                        .filter(node ->
+                                leader.filter(one -> one.id().equals(node.id)).isPresent())
+                        .forEach(bootstrap::add);
+                return !bootstrap.isEmpty();
             });
-            return found.getFirst();
+            return bootstrap.getFirst();
         }
     }
 
@@ -263,43 +263,43 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Asserts that all members report the same state. */
-    void assertSame(List<Ship> members) throws Exception {
+    void assertSame(List<ClusterNode> members) throws Exception {
         String tree = "/v2/keys/?recursive=true&sorted=true&quorum=true";
-        Answer expected = send(members.getFirst(), "GET", tree, "");
-        Answer names = send(members.getFirst(), "GET", "/v2/members", "");
-        for (Ship ship : members) {
-            assertThat(send(ship, "GET", tree, "")).as(ship.name).isEqualTo(expected);
-            assertThat(send(ship, "GET", "/v2/members", "")).as(ship.name).isEqualTo(names);
+        Response expected = send(members.getFirst(), "GET", tree, "");
+        Response names = send(members.getFirst(), "GET", "/v2/members", "");
+        for (ClusterNode node : members) {
+            assertThat(send(node, "GET", tree, "")).as(node.name).isEqualTo(expected);
+            assertThat(send(node, "GET", "/v2/members", "")).as(node.name).isEqualTo(names);
         }
         assertThat(names.body().split("\"id\"", -1)).hasSize(members.size() + 1);
     }
 
-    Answer send(Ship to, String method, String path, String body) throws IOException, InterruptedException {
+    Response send(ClusterNode to, String method, String path, String body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(to.clientUrl() + path))
                 .timeout(Duration.ofSeconds(30))
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-        return new Answer(answer.statusCode(), answer.body());
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        return new Response(response.statusCode(), response.body());
     }
 
-    Path dataDir(Ship ship) {
-        return folder.resolve(ship.name + ".etcd");
+    Path dataDir(ClusterNode node) {
+        return folder.resolve(node.name + ".etcd");
     }
 
-    String log(Ship ship) throws IOException {
-        return Files.readString(logFile(ship));
+    String log(ClusterNode node) throws IOException {
+        return Files.readString(logFile(node));
     }
 
-    private Path logFile(Ship ship) {
-        return folder.resolve(ship.name + ".log");
+    private Path logFile(ClusterNode node) {
+        return folder.resolve(node.name + ".log");
     }
 
     @Override
     public void close() {
         List<Process> all =
-                ships.values().stream().flatMap(ship -> ship.process.stream()).toList();
+                nodes.values().stream().flatMap(node -> node.process.stream()).toList();
         all.forEach(Process::destroyForcibly);
         all.forEach(process -> process.onExit().join());
         http.close();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.cluster.MemberLayout.Origin;
-import io.e3fx.launcher.cluster.ProcessTable.End;
+import io.e3fx.launcher.cluster.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.ProcessTable.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void membersAreRememberedInTheirOrder() throws Exception {
+    void persistsMembersInOrder() throws Exception {
         files.save(TWO);
 
         assertThat(files.record()).contains(TWO);
@@ -52,25 +52,25 @@ class ClusterFilesTest {
     }
 
     @Test
-    void changesThatAreNotDoneAreRemembered() throws Exception {
+    void persistsPendingChanges() throws Exception {
         ClusterRecord.Entry entry = TWO.entry("etcd2");
         for (ClusterRecord.Unfinished change : List.of(
                 new ClusterRecord.Unfinished.Joining(),
                 new ClusterRecord.Unfinished.Leaving("ad"),
                 new ClusterRecord.Unfinished.Wiping("ae"))) {
-            ClusterRecord changing = TWO.with(entry.beginning(change));
+            ClusterRecord changing = TWO.with(entry.withChange(change));
             files.save(changing);
 
             assertThat(files.record()).contains(changing);
-            assertThat(changing.unfinished()).contains(entry.beginning(change));
+            assertThat(changing.unfinished()).contains(entry.withChange(change));
         }
         assertThat(TWO.with(
-                        entry.beginning(new ClusterRecord.Unfinished.Joining()).settled()))
+                        entry.withChange(new ClusterRecord.Unfinished.Joining()).withoutChange()))
                 .isEqualTo(TWO);
     }
 
     @Test
-    void aFileThatWasCutAnywhereIsReplacedByItsCopy() throws Exception {
+    void fallsBackToCopyIfFileIsTruncated() throws Exception {
         files.save(TWO);
         Path state = folder.resolve("cluster.json");
         byte[] whole = Files.readAllBytes(state);
@@ -83,7 +83,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void aFileThatIsGoneIsReplacedByItsCopy() throws Exception {
+    void fallsBackToCopyIfFileIsMissing() throws Exception {
         files.save(TWO);
         Files.delete(folder.resolve("cluster.json"));
 
@@ -91,7 +91,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void whenBothAreDamagedNothingIsGuessed() throws Exception {
+    void failsIfBothCopiesAreCorrupt() throws Exception {
         files.save(TWO);
         Files.writeString(folder.resolve("cluster.json"), "{\"format\":1");
         Files.writeString(folder.resolve("cluster.json.copy"), "\0\0\0");
@@ -112,21 +112,21 @@ class ClusterFilesTest {
                 "{'name':'../a','clientPort':1,'peerPort':2}",
                 "{'name':'a/b','clientPort':1,'peerPort':2}"
             })
-    void aFileThatWasMendedWronglyIsReplacedByItsCopyOrDamaged(String members) throws Exception {
+    void treatsInvalidManualEditAsCorruption(String members) throws Exception {
         files.save(TWO);
-        String mended = "{'format':1,'members':[" + members + "]}";
-        Files.writeString(folder.resolve("cluster.json"), mended.replace('\'', '"'));
+        String repaired = "{'format':1,'members':[" + members + "]}";
+        Files.writeString(folder.resolve("cluster.json"), repaired.replace('\'', '"'));
 
         assertThat(files.record()).contains(TWO);
 
         Files.delete(folder.resolve("cluster.json.copy"));
-        assertThatThrownBy(() -> new KnownCluster(folder).look())
+        assertThatThrownBy(() -> new KnownCluster(folder).readStatus())
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining(" is corrupt");
     }
 
     @Test
-    void aFileOfANewerVersionIsNotMisread() throws Exception {
+    void rejectsFileFromNewerVersion() throws Exception {
         String newer = "{\"format\":2,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
@@ -135,7 +135,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void aFileFromBeforeMembersCouldJoinIsUnderstood() throws Exception {
+    void readsLegacyFileWithoutMemberOrigin() throws Exception {
         Files.writeString(
                 folder.resolve("cluster.json"),
                 "{\"format\":1,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}");
@@ -145,16 +145,16 @@ class ClusterFilesTest {
     }
 
     @Test
-    void theWishedBasePortIsRemembered() throws Exception {
-        ClusterRecord wished = new ClusterRecord(TWO.members(), OptionalInt.of(2379));
-        files.save(wished);
+    void persistsRequestedBasePort() throws Exception {
+        ClusterRecord requested = new ClusterRecord(TWO.members(), OptionalInt.of(2379));
+        files.save(requested);
 
-        assertThat(files.record()).contains(wished);
-        assertThat(wished.without("etcd1").with(TWO.entry("etcd1"))).isEqualTo(wished);
+        assertThat(files.record()).contains(requested);
+        assertThat(requested.without("etcd1").with(TWO.entry("etcd1"))).isEqualTo(requested);
     }
 
     @Test
-    void whatAllMembersAreStartedWithAndThePortThatOneGoesBackToAreRemembered() throws Exception {
+    void persistsSettingsAndPreferredClientPort() throws Exception {
         ClusterRecord.Entry displaced =
                 new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.FOUNDER, Optional.empty());
         ClusterRecord cluster = new ClusterRecord(List.of(displaced))
@@ -167,32 +167,32 @@ class ClusterFilesTest {
     }
 
     @Test
-    void aPortThatWasShiftedByAnEarlierVersionIsKnownByThePeerPort() throws Exception {
+    void infersPreferredClientPortOfLegacyFileFromPeerPort() throws Exception {
         Files.writeString(
                 folder.resolve("cluster.json"),
                 "{\"format\":1,\"members\":[{\"name\":\"a\",\"clientPort\":2389,\"peerPort\":2380},"
                         + "{\"name\":\"b\",\"clientPort\":9000,\"peerPort\":22380}]}");
 
         assertThat(files.record().orElseThrow().members())
-                .extracting(ClusterRecord.Entry::ownClientPort)
+                .extracting(ClusterRecord.Entry::preferredClientPort)
                 .containsExactly(2379, 9000);
     }
 
     @Test
-    void theMarkToStayComesAndGoes() throws Exception {
-        assertThat(files.isMarkedToStay()).isFalse();
-        files.markToStay();
-        assertThat(files.isMarkedToStay()).isTrue();
-        files.unmarkToStay();
-        assertThat(files.isMarkedToStay()).isFalse();
+    void setsAndClearsDetachedMarker() throws Exception {
+        assertThat(files.isDetached()).isFalse();
+        files.markDetached();
+        assertThat(files.isDetached()).isTrue();
+        files.clearDetached();
+        assertThat(files.isDetached()).isFalse();
     }
 
     @Test
-    void processesAreRememberedAndADamagedTableIsAnEmptyOne() throws Exception {
+    void persistsProcessesAndTreatsCorruptTableAsEmpty() throws Exception {
         ProcessTable runs = ProcessTable.EMPTY
                 .with("etcd1", run(7, Optional.empty()))
-                .with("etcd2", run(8, Optional.of(new End(true, OptionalInt.empty()))))
-                .with("etcd3", run(9, Optional.of(new End(false, OptionalInt.of(137)))));
+                .with("etcd2", run(8, Optional.of(new Exit(true, OptionalInt.empty()))))
+                .with("etcd3", run(9, Optional.of(new Exit(false, OptionalInt.of(137)))));
 
         files.saveRuns(runs);
 
@@ -205,7 +205,7 @@ class ClusterFilesTest {
         }
     }
 
-    private static Run run(long pid, Optional<End> end) {
+    private static Run run(long pid, Optional<Exit> end) {
         return new Run(
                 new ProcessIdentity(
                         pid,
@@ -215,7 +215,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void theOwnerIsNamedToThoseWhoFindItLocked() throws IOException {
+    void inUseErrorIdentifiesOwner() throws IOException {
         files.saveOwner(List.of(Endpoint.parse("http://127.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:22379")));
 
         ClusterInUseException inUse = files.inUse();
@@ -228,7 +228,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void anOwnerThatHasNotSaidAnythingYetIsStillAnOwner() {
+    void reportsInUseBeforeOwnerFileIsWritten() {
         assertThat(files.inUse().endpoints()).isEmpty();
     }
 }

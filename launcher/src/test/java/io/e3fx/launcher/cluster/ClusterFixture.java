@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class ClusterFixture {
 
     /** The timeout for anything that starts processes, allowing for a slow, busy machine. */
-    public static final Duration PATIENCE = Duration.ofSeconds(90);
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private ClusterFixture() {}
 
@@ -36,7 +36,7 @@ public final class ClusterFixture {
             ports.put("etcd" + (i + 1), new MemberPorts(free.get(2 * i), free.get(2 * i + 1)));
         }
         Files.createDirectories(folder);
-        new ClusterFiles(folder).save(ClusterRecord.founding(ports));
+        new ClusterFiles(folder).save(ClusterRecord.bootstrap(ports));
         return folder;
     }
 
@@ -50,7 +50,7 @@ public final class ClusterFixture {
     }
 
     /** Corrupts an early log entry, so that it cannot be mistaken for a torn write. The member must be stopped. */
-    public static void damageLog(Path dataDirectory) throws IOException {
+    public static void corruptLog(Path dataDirectory) throws IOException {
         final int middle = 200;
         List<Path> logs;
         try (Stream<Path> all = Files.walk(dataDirectory)) {

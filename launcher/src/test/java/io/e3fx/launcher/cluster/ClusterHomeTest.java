@@ -49,7 +49,7 @@ class ClusterHomeTest {
     }
 
     @Test
-    void theUsersOwnChoiceGoesFirst() {
+    void e3fxHomeTakesPrecedence() {
         Map<String, String> environment = Map.of("E3FX_HOME", "/mine/../ours", "XDG_DATA_HOME", "/data");
 
         assertThat(ClusterHome.of(environment, "Linux", USER).root()).isEqualTo(Path.of("/ours"));
@@ -57,7 +57,7 @@ class ClusterHomeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ".", "..", "a/b", "../a", ".hidden", "a b", "-x"})
-    void namesThatAreNoPlainFolderAreRefused(String name) {
+    void rejectsNamesThatAreNotPlainDirectoryNames(String name) {
         ClusterHome home = new ClusterHome(USER);
 
         assertThatThrownBy(() -> home.folder(name)).isInstanceOf(IllegalArgumentException.class);

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class ClusterLayoutTest {
 
     @Test
-    void membersHaveTheirFilesInTheClustersFolder() {
+    void placesMemberFilesInClusterDirectory() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         Path folder = Path.of("clusters", "default");
 
-        ClusterLayout layout = ClusterLayout.of(folder, ClusterRecord.founding(ports));
+        ClusterLayout layout = ClusterLayout.of(folder, ClusterRecord.bootstrap(ports));
 
         MemberLayout member = layout.members().getFirst();
         assertThat(member.dataDirectory()).isEqualTo(folder.resolve("etcd1.etcd"));
@@ -26,12 +26,12 @@ class ClusterLayoutTest {
     }
 
     @Test
-    void aFounderIsStartedWithTheFoundersAndOneThatJoinsWithAll() {
+    void initialClusterIncludesJoinedMembersOnlyForJoiners() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         ClusterLayout layout = ClusterLayout.of(
                 Path.of("x"),
-                ClusterRecord.founding(ports)
+                ClusterRecord.bootstrap(ports)
                         .with(new ClusterRecord.Entry(
                                 "etcd2", new MemberPorts(22379, 22380), MemberLayout.Origin.JOINED)));
 
@@ -41,18 +41,18 @@ class ClusterLayoutTest {
     }
 
     @Test
-    void twoMembersOnOnePortAreRefused() {
+    void rejectsDuplicatePorts() {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         ports.put("etcd2", new MemberPorts(2380, 2381));
 
-        assertThatThrownBy(() -> ClusterLayout.of(Path.of("x"), ClusterRecord.founding(ports)))
+        assertThatThrownBy(() -> ClusterLayout.of(Path.of("x"), ClusterRecord.bootstrap(ports)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("etcd2");
     }
 
     @Test
-    void portsOutOfRangeAreRefused() {
+    void rejectsOutOfRangePorts() {
         assertThat(new MemberPorts(1, 65_535)).isNotNull();
         assertThatThrownBy(() -> new MemberPorts(0, 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new MemberPorts(1, 65_536)).isInstanceOf(IllegalArgumentException.class);

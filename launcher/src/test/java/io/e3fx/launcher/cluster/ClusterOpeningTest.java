@@ -33,16 +33,16 @@ class ClusterOpeningTest {
     private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
 
     @Test
-    void aShiftedClientPortIsKnownToAllAndComesBackWhenItIsFree() throws Exception {
+    void recordsShiftedClientPortAndRestoresOriginalWhenFree() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
-        ClusterLayout before = new KnownCluster(folder).look().layout();
+        ClusterLayout before = new KnownCluster(folder).readStatus().layout();
         int busyPort = before.member("etcd2").ports().clientPort();
 
         try (ServerSocket _ = listen(busyPort);
                 LocalCluster cluster = open(folder)) {
             ClusterLayout running = cluster.layout();
             assertThat(running.member("etcd2").ports().clientPort()).isNotEqualTo(busyPort);
-            assertThat(new KnownCluster(folder).look().layout()).isEqualTo(running);
+            assertThat(new KnownCluster(folder).readStatus().layout()).isEqualTo(running);
         }
 
         try (LocalCluster cluster = open(folder)) {
@@ -54,40 +54,40 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void aNewClusterTakesNoPortOfOneThatIsStopped() throws Exception {
-        ClusterSpec wish = ClusterSpec.of(3, freeBase());
-        open("a", wish).close();
+    void newClusterAvoidsPortsOfStoppedCluster() throws Exception {
+        ClusterSpec spec = ClusterSpec.of(3, freeBase());
+        open("a", spec).close();
 
-        open("b", wish).close();
+        open("b", spec).close();
 
         assertThat(Stream.of("a", "b").flatMap(this::ports)).hasSize(12).doesNotHaveDuplicates();
-        assertThat(ports("a")).startsWith(wish.basePort().getAsInt());
-        assertThat(surprises()).singleElement().isInstanceOfSatisfying(ClusterEvent.PortsOfOther.class, told -> {
-            assertThat(told.wantedPort()).isEqualTo(wish.basePort().getAsInt());
-            assertThat(told.cluster()).isEqualTo("a");
+        assertThat(ports("a")).startsWith(spec.basePort().getAsInt());
+        assertThat(surprises()).singleElement().isInstanceOfSatisfying(ClusterEvent.PortsOwnedByOtherCluster.class, reported -> {
+            assertThat(reported.wantedPort()).isEqualTo(spec.basePort().getAsInt());
+            assertThat(reported.cluster()).isEqualTo("a");
         });
 
         // Reopening with the same spec succeeds.
         withData(clusters.resolve("b"));
-        open("b", wish).close();
+        open("b", spec).close();
         assertThat(surprises()).hasSize(1);
     }
 
     @Test
-    void clustersThatAreFoundedAtOnceGetPortsOfTheirOwn() throws Exception {
+    void concurrentlyCreatedClustersGetDistinctPorts() throws Exception {
         int count = 4;
-        ClusterSpec wish = ClusterSpec.of(1, freeBase());
-        List<Callable<Boolean>> founders = new ArrayList<>();
+        ClusterSpec spec = ClusterSpec.of(1, freeBase());
+        List<Callable<Boolean>> initialMembers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = "c" + i;
-            founders.add(() -> {
-                open(name, wish).close();
+            initialMembers.add(() -> {
+                open(name, spec).close();
                 return true;
             });
         }
         try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
-            for (Future<Boolean> founded : threads.invokeAll(founders)) {
-                assertThat(founded.get()).isTrue();
+            for (Future<Boolean> created : threads.invokeAll(initialMembers)) {
+                assertThat(created.get()).isTrue();
             }
         }
         assertThat(IntStream.range(0, count).boxed().flatMap(i -> ports("c" + i)))
@@ -96,7 +96,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void afterAResetTheSameWishIsFoundedAgain() throws Exception {
+    void recreatesClusterWithSameSpecAfterReset() throws Exception {
         OptionalInt base = OptionalInt.of(freeBase());
         open("a", new ClusterSpec(OptionalInt.of(5), base)).close();
         withData(clusters.resolve("a"));
@@ -105,11 +105,11 @@ class ClusterOpeningTest {
 
         open("a", new ClusterSpec(OptionalInt.empty(), base)).close();
 
-        assertThat(known.look().members()).hasSize(5);
+        assertThat(known.readStatus().members()).hasSize(5);
     }
 
     @Test
-    void whoIsTooSlowInTheFolderOfClustersIsNotWaitedForWithoutEnd() throws Exception {
+    void timesOutWaitingForClustersLock() throws Exception {
         try (ClustersLock _ = ClustersLock.take(clusters);
                 ExecutorService other = Executors.newSingleThreadExecutor()) {
             Future<?> second = other.submit(() -> ClustersLock.take(clusters, Duration.ofMillis(50)));
@@ -123,9 +123,9 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void onlyThePortsOfMembersThatAreToBeStartedAreSettled() throws Exception {
+    void assignsPortsOnlyToStartingMembers() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
-        ClusterLayout layout = new KnownCluster(folder).look().layout();
+        ClusterLayout layout = new KnownCluster(folder).readStatus().layout();
         MemberPorts ports = layout.member("etcd2").ports();
         Path nowhere = clusters.resolve("nowhere");
         NodeRuntime runtime = new NodeRuntime(nowhere, nowhere, Optional.empty());
@@ -141,7 +141,7 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void aMemberWhosePeerPortIsTakenIsNotStartedAndSaysWhoHasIt() throws Exception {
+    void busyPeerPortPreventsStartAndNamesItsHolder() throws Exception {
         Path folder = withData(ClusterFixture.prepare(clusters.resolve("a")));
         Path twin = Files.createDirectories(clusters.resolve("twin"));
         Files.copy(folder.resolve("cluster.json"), twin.resolve("cluster.json"));
@@ -156,11 +156,11 @@ class ClusterOpeningTest {
                 assertThat(cluster.status("etcd2"))
                         .isInstanceOfSatisfying(
                                 ProcessState.Failed.class,
-                                failed -> assertThat(failed.sentence("etcd2"))
+                                failed -> assertThat(failed.message("etcd2"))
                                         .isEqualTo("etcd2 could not be started: peer port " + port
                                                 + " is also assigned to cluster 'twin', which is using it, and a member cannot change"
                                                 + " its peer port: stop that cluster with 'e3fx down twin'"));
-                assertThatThrownBy(() -> cluster.awaitReady(ClusterFixture.PATIENCE))
+                assertThatThrownBy(() -> cluster.awaitReady(ClusterFixture.TIMEOUT))
                         .isInstanceOf(ClusterException.class)
                         .message()
                         .hasLineCount(3);
@@ -169,9 +169,9 @@ class ClusterOpeningTest {
     }
 
     @Test
-    void aClusterThatIsDeletedWhileItIsFoundedIsThereAsAWholeOrRefused() throws Exception {
+    void creationRacingWithDeletionCompletesOrIsRejected() throws Exception {
         Path folder = clusters.resolve("a");
-        ClusterSpec wish = ClusterSpec.of(1, freeBase());
+        ClusterSpec spec = ClusterSpec.of(1, freeBase());
         try (ExecutorService other = Executors.newSingleThreadExecutor()) {
             for (int round = 0; round < 30; round++) {
                 ClusterFixture.prepare(folder);
@@ -179,8 +179,8 @@ class ClusterOpeningTest {
                     new KnownCluster(folder).wipe(KnownCluster.Extent.EVERYTHING);
                     return "deleted";
                 });
-                try (LocalCluster cluster = open("a", wish)) {
-                    assertThat(new KnownCluster(folder).look().layout()).isEqualTo(cluster.layout());
+                try (LocalCluster cluster = open("a", spec)) {
+                    assertThat(new KnownCluster(folder).readStatus().layout()).isEqualTo(cluster.layout());
                     assertThat(folder.resolve("lock")).exists();
                 } catch (ClusterInUseException _) {
                     // The deletion won the race.
@@ -203,10 +203,10 @@ class ClusterOpeningTest {
         return open(folder.getFileName().toString(), ClusterSpec.ANY);
     }
 
-    private LocalCluster open(String name, ClusterSpec wish) throws Exception {
+    private LocalCluster open(String name, ClusterSpec spec) throws Exception {
         Path nowhere = clusters.resolve("nowhere");
         return LocalCluster.open(
-                clusters.resolve(name), wish, new NodeRuntime(nowhere, nowhere, Optional.empty()), events::add);
+                clusters.resolve(name), spec, new NodeRuntime(nowhere, nowhere, Optional.empty()), events::add);
     }
 
     private Stream<Integer> ports(String name) {
@@ -239,7 +239,7 @@ class ClusterOpeningTest {
 
     private List<ClusterEvent> surprises() {
         return events.stream()
-                .filter(event -> !(event instanceof ClusterEvent.PortsChosen))
+                .filter(event -> !(event instanceof ClusterEvent.PortsAssigned))
                 .toList();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests commands to a detached cluster whose members have died or are simulated by another program. */
 class DetachedClusterTest {
 
-    private static final Duration LASTING = Duration.ofSeconds(1);
+    private static final Duration FAULT_DURATION = Duration.ofSeconds(1);
 
     @TempDir
     private Path home;
@@ -34,45 +34,45 @@ class DetachedClusterTest {
         Path folder = ClusterFixture.prepare(home.resolve("demo"));
         Files.createDirectories(folder.resolve("etcd1.etcd"));
         files = new ClusterFiles(folder);
-        files.markToStay();
+        files.markDetached();
         cluster = new KnownCluster(folder);
         Path nowhere = home.resolve("nowhere");
         runtime = new NodeRuntime(nowhere, nowhere, Optional.empty());
     }
 
     @Test
-    void whereAllHaveDiedThereIsNobodyToBeOrdered() {
-        for (Order order : List.of(
-                new Order.Stop("etcd1"),
-                new Order.Kill("etcd1"),
-                new Order.Pause("etcd1"),
-                new Order.Resume("etcd1"),
-                new Order.Isolate("etcd1", LASTING),
-                new Order.Slow("etcd1", LASTING, LASTING),
-                new Order.Heal(Optional.empty()),
-                new Order.Add(Optional.empty()),
-                new Order.Remove("etcd1"),
-                new Order.Wipe("etcd1"))) {
-            assertThatThrownBy(() -> cluster.give(order, runtime))
-                    .as(order.toString())
+    void rejectsCommandsIfAllMembersAreDead() {
+        for (ClusterCommand command : List.of(
+                new ClusterCommand.Stop("etcd1"),
+                new ClusterCommand.Kill("etcd1"),
+                new ClusterCommand.Pause("etcd1"),
+                new ClusterCommand.Resume("etcd1"),
+                new ClusterCommand.Isolate("etcd1", FAULT_DURATION),
+                new ClusterCommand.Slow("etcd1", FAULT_DURATION, FAULT_DURATION),
+                new ClusterCommand.Heal(Optional.empty()),
+                new ClusterCommand.Add(Optional.empty()),
+                new ClusterCommand.Remove("etcd1"),
+                new ClusterCommand.Wipe("etcd1"))) {
+            assertThatThrownBy(() -> cluster.execute(command, runtime))
+                    .as(command.toString())
                     .isInstanceOf(NotRunningException.class);
         }
-        assertThat(files.isMarkedToStay()).isTrue();
+        assertThat(files.isDetached()).isTrue();
     }
 
     @Test
-    void whereAllHaveDiedDownTakesTheMarkAwayAndSaysSo() throws Exception {
-        assertThat(cluster.give(new Order.Down(), runtime))
+    void downClearsDetachedMarkerIfAllMembersAreDead() throws Exception {
+        assertThat(cluster.execute(new ClusterCommand.Down(), runtime))
                 .isEqualTo("no members were running; the cluster is now marked as stopped, and its data is kept");
 
-        assertThat(files.isMarkedToStay()).isFalse();
-        assertThatThrownBy(() -> cluster.give(new Order.Down(), runtime)).isInstanceOf(NotRunningException.class);
+        assertThat(files.isDetached()).isFalse();
+        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), runtime)).isInstanceOf(NotRunningException.class);
     }
 
     @Test
-    void whereAllHaveDiedAStartGoesOn() {
+    void attemptsStartIfAllMembersAreDead() {
         // This runtime has no executable to start.
-        assertThatThrownBy(() -> cluster.give(new Order.Start(List.of("etcd1")), runtime))
+        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd1")), runtime))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class)
                 .hasMessageContaining(home.resolve("nowhere").toString());
@@ -80,19 +80,19 @@ class DetachedClusterTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void portsOfDeadMembersThatOthersHaveTakenAreInNobodysWay() throws Exception {
+    void ignoresBusyPortsOfDeadMembers() throws Exception {
         Process member = new ProcessBuilder("sleep", "60").start();
-        MemberPorts taken = cluster.look().layout().member("etcd2").ports();
+        MemberPorts taken = cluster.readStatus().layout().member("etcd2").ports();
         try (ServerSocket _ = listen(taken.clientPort());
                 ServerSocket _ = listen(taken.peerPort())) {
             ProcessIdentity identity = ProcessIdentity.of(member.toHandle());
             files.saveRuns(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
 
-            assertThatThrownBy(() -> cluster.give(new Order.Start(List.of("etcd2")), runtime))
+            assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd2")), runtime))
                     .hasMessageContaining("etcd2 could not be started: peer port " + taken.peerPort());
-            assertThat(cluster.give(new Order.Down(), runtime)).isEqualTo(OrderHandler.ALL_STOPPED);
+            assertThat(cluster.execute(new ClusterCommand.Down(), runtime)).isEqualTo(CommandHandler.ALL_STOPPED);
             assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
-            assertThat(cluster.look().layout().member("etcd2").ports()).isEqualTo(taken);
+            assertThat(cluster.readStatus().layout().member("etcd2").ports()).isEqualTo(taken);
         } finally {
             member.destroyForcibly();
         }

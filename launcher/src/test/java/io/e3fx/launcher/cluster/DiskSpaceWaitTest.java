@@ -23,8 +23,8 @@ class DiskSpaceWaitTest {
                 "this member is exiting: its log failed: Disk quota exceeded",
                 "this member is exiting: its log failed: There is not enough space on the disk"
             })
-    void whoSaysThatTheDiskIsFullWaitsForSpace(String lastWords) {
-        assertThat(waiting.note(died("etcd2", 1, lastWords), FREE, 0)).isTrue();
+    void waitsForSpaceIfLogReportsFullDisk(String lastWords) {
+        assertThat(waiting.onEvent(died("etcd2", 1, lastWords), FREE, 0)).isTrue();
 
         assertThat(waiting.due(FREE, FIRST - 1)).isEmpty();
         assertThat(waiting.due(FREE, FIRST)).containsExactly("etcd2");
@@ -32,8 +32,8 @@ class DiskSpaceWaitTest {
     }
 
     @Test
-    void whoEndsOnAFullDiskWaitsThoughItsLastWordsFoundNoRoom() {
-        assertThat(waiting.note(died("etcd2", 1), FULL, 0)).isTrue();
+    void waitsForSpaceIfDiskWasTooFullToLogTheCause() {
+        assertThat(waiting.onEvent(died("etcd2", 1), FULL, 0)).isTrue();
 
         assertThat(waiting.due(FULL, 10 * FIRST)).isEmpty();
         assertThat(waiting.due(DiskSpaceWait.ENOUGH_BYTES, 10 * FIRST)).isEmpty();
@@ -41,23 +41,23 @@ class DiskSpaceWaitTest {
     }
 
     @Test
-    void whoEndsForAnotherReasonOrWasKilledDoesNot() {
-        assertThat(waiting.note(died("etcd1", 1, "java.lang.OutOfMemoryError"), FREE, 0))
+    void ignoresKillsAndUnrelatedExits() {
+        assertThat(waiting.onEvent(died("etcd1", 1, "java.lang.OutOfMemoryError"), FREE, 0))
                 .isFalse();
-        assertThat(waiting.note(died("etcd2", 137), FULL, 0)).isFalse();
+        assertThat(waiting.onEvent(died("etcd2", 137), FULL, 0)).isFalse();
 
         assertThat(waiting.due(FREE, 10 * FIRST)).isEmpty();
     }
 
     @Test
-    void whoeverStopsStartsRemovesOrWipesItHasTakenItOver() {
+    void manualCommandCancelsAutomaticRestart() {
         for (ClusterEvent event : List.of(
                 new ClusterEvent.Stopped("etcd2"),
                 new ClusterEvent.ProcessStarted("etcd2", 7),
                 new ClusterEvent.Removed("etcd2"),
                 new ClusterEvent.Wiped("etcd2"))) {
-            waiting.note(died("etcd2", 1), FULL, 0);
-            assertThat(waiting.note(event, FREE, 1)).isFalse();
+            waiting.onEvent(died("etcd2", 1), FULL, 0);
+            assertThat(waiting.onEvent(event, FREE, 1)).isFalse();
 
             assertThat(waiting.due(FREE, 10 * FIRST)).as("%s", event).isEmpty();
         }
@@ -65,17 +65,17 @@ class DiskSpaceWaitTest {
 
     /** A quota does not show in the disk's free space. */
     @Test
-    void whoEndsAgainAndAgainIsTriedMoreAndMoreSeldom() {
+    void backsOffAfterRepeatedExits() {
         List<Long> pauses = new ArrayList<>();
         long now = 0;
         for (int i = 0; i < 8; i++) {
-            waiting.note(died("etcd2", 1, "Disk quota exceeded"), FREE, now);
+            waiting.onEvent(died("etcd2", 1, "Disk quota exceeded"), FREE, now);
             long before = now;
             while (waiting.due(FREE, now).isEmpty()) {
                 now += FIRST;
             }
             pauses.add((now - before) / FIRST);
-            waiting.note(new ClusterEvent.ProcessStarted("etcd2", 7), FREE, now);
+            waiting.onEvent(new ClusterEvent.ProcessStarted("etcd2", 7), FREE, now);
         }
         assertThat(pauses).containsExactly(1L, 2L, 4L, 8L, 16L, 30L, 30L, 30L);
     }

@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.admin.AdminClient;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
-import io.e3fx.launcher.cluster.ChangingCluster.Ship;
+import io.e3fx.launcher.cluster.ChangingCluster.ClusterNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,12 +29,12 @@ public final class FaultyCluster implements AutoCloseable {
     };
 
     private final ChangingCluster cluster;
-    private final List<Ship> members = new CopyOnWriteArrayList<>();
+    private final List<ClusterNode> members = new CopyOnWriteArrayList<>();
     private int lastNumber;
 
     /** What the test does while a fault lasts. */
     @FunctionalInterface
-    public interface Meanwhile {
+    public interface ConcurrentAction {
         void run() throws Exception;
     }
 
@@ -48,7 +48,7 @@ public final class FaultyCluster implements AutoCloseable {
 
     /** Bootstraps the cluster and waits until it is healthy. */
     public void start() throws Exception {
-        cluster.found(members, FLAGS);
+        cluster.bootstrap(members, FLAGS);
     }
 
     public String clientUrl(int slot) {
@@ -57,90 +57,90 @@ public final class FaultyCluster implements AutoCloseable {
 
     /** The slot of the leader; waits for one. */
     public int leader() throws Exception {
-        ClusterFixture.await("a current member leads", PATIENCE, () -> members.contains(cluster.leader(member(0))));
+        ClusterFixture.await("a current member leads", TIMEOUT, () -> members.contains(cluster.leader(member(0))));
         return Math.max(0, members.indexOf(cluster.leader(member(0))));
     }
 
     /** Waits until all members are healthy; fails if one has exited. */
     public void awaitHealthy() throws Exception {
-        for (Ship member : members) {
+        for (ClusterNode member : members) {
             cluster.awaitHealthy(member);
         }
     }
 
     /** Sends SIGKILL to this many members from this slot on, then restarts them. */
-    public void kill(int slot, int count, Meanwhile meanwhile) throws Exception {
-        List<Ship> victims =
+    public void kill(int slot, int count, ConcurrentAction concurrently) throws Exception {
+        List<ClusterNode> victims =
                 Stream.iterate(slot, i -> i + 1).limit(count).map(this::member).toList();
         victims.forEach(victim -> victim.process().destroyForcibly());
-        for (Ship victim : victims) {
+        for (ClusterNode victim : victims) {
             victim.process().waitFor();
         }
-        meanwhile.run();
-        for (Ship victim : victims) {
+        concurrently.run();
+        for (ClusterNode victim : victims) {
             cluster.start(victim, "existing", members, FLAGS);
         }
     }
 
     /** Sends SIGTERM to a member, then restarts it. */
-    public void stop(int slot, Meanwhile meanwhile) throws Exception {
+    public void stop(int slot, ConcurrentAction concurrently) throws Exception {
         Process process = member(slot).process();
         // Process.destroy would also close the standard input, which is a second request to exit.
         process.toHandle().destroy();
-        assertThat(process.waitFor(PATIENCE)).as("exits after SIGTERM").isTrue();
-        meanwhile.run();
+        assertThat(process.waitFor(TIMEOUT)).as("exits after SIGTERM").isTrue();
+        concurrently.run();
         cluster.start(member(slot), "existing", members, FLAGS);
     }
 
     /** Sends SIGSTOP to a member, then SIGCONT. */
-    public void pause(int slot, Meanwhile meanwhile) throws Exception {
+    public void pause(int slot, ConcurrentAction concurrently) throws Exception {
         long pid = member(slot).process().pid();
         Signals.pause(pid);
-        meanwhile.run();
+        concurrently.run();
         Signals.resume(pid);
     }
 
     /** Drops all messages between a member and its peers; clients still reach it. */
-    public void partition(int slot, Meanwhile meanwhile) throws Exception {
-        Ship member = member(slot);
+    public void partition(int slot, ConcurrentAction concurrently) throws Exception {
+        ClusterNode member = member(slot);
         String token = Files.readString(cluster.dataDir(member).resolve("member/admin-token"));
-        ClientLimits limits = ClientLimits.defaults().withTimeouts(PATIENCE, PATIENCE);
+        ClientLimits limits = ClientLimits.defaults().withTimeouts(TIMEOUT, TIMEOUT);
         try (AdminClient admin = new AdminClient(member.endpoint(), token.strip(), limits)) {
-            admin.begin(new Effect.Drop(), Duration.ofHours(1));
-            meanwhile.run();
+            admin.inject(new Effect.Drop(), Duration.ofHours(1));
+            concurrently.run();
             admin.heal();
         }
     }
 
     /** Kills a member and deletes its data, then removes it and adds it again at the same URLs. */
-    public void wipe(int slot, Meanwhile meanwhile) throws Exception {
-        Ship member = member(slot);
+    public void wipe(int slot, ConcurrentAction concurrently) throws Exception {
+        ClusterNode member = member(slot);
         cluster.kill(member);
         Folders.delete(cluster.dataDir(member));
-        meanwhile.run();
-        cluster.askToRemove(member(slot + 1), member);
+        concurrently.run();
+        cluster.requestRemoval(member(slot + 1), member);
         cluster.add(member(slot + 1), member);
         cluster.start(member, "existing", members, FLAGS);
     }
 
     /** Adds a fourth member, then removes the running member of this slot. */
-    public void replace(int slot, Meanwhile meanwhile) throws Exception {
-        Ship added = newMember();
-        List<Ship> four = new ArrayList<>(members);
+    public void replace(int slot, ConcurrentAction concurrently) throws Exception {
+        ClusterNode added = newMember();
+        List<ClusterNode> four = new ArrayList<>(members);
         four.add(added);
         cluster.add(member(slot + 1), added);
         cluster.start(added, "existing", four, FLAGS);
         cluster.awaitHealthy(added);
-        meanwhile.run();
+        concurrently.run();
         cluster.remove(member(slot + 1), member(slot));
         members.set(slot, added);
     }
 
-    private Ship member(int slot) {
+    private ClusterNode member(int slot) {
         return members.get(slot % SIZE);
     }
 
-    private Ship newMember() throws Exception {
+    private ClusterNode newMember() throws Exception {
         lastNumber++;
         return cluster.build("m" + lastNumber);
     }

@@ -29,25 +29,25 @@ class GrowingClusterIT {
     private Path temporary;
 
     @Test
-    void fromOneToFiveToThreeAndWithoutItsLeaderNothingIsLostAndNoWatcherMissesAnEvent() throws Exception {
+    void losesNoWritesOrEventsWhileGrowingAndShrinking() throws Exception {
         try (ChangingCluster cluster = new ChangingCluster(temporary.resolve("fleet"));
                 MemberLoad load = new MemberLoad()) {
-            CopyOnWriteArrayList<ChangingCluster.Ship> members = new CopyOnWriteArrayList<>();
+            CopyOnWriteArrayList<ChangingCluster.ClusterNode> members = new CopyOnWriteArrayList<>();
             members.add(cluster.build("m1"));
-            cluster.found(members, AT_ONCE);
+            cluster.bootstrap(members, AT_ONCE);
             load.writeThrough(members.getFirst());
             load.pollThrough(members.getFirst(), members, 1);
             for (int i = 2; i <= 5; i++) {
                 grow(cluster, load, members, "m" + i);
             }
-            ChangingCluster.Ship leader = cluster.leader(members.getFirst());
+            ChangingCluster.ClusterNode leader = cluster.leader(members.getFirst());
             shrink(cluster, load, members, leader);
             shrink(cluster, load, members, members.getFirst());
-            for (ChangingCluster.Ship member : members) {
+            for (ChangingCluster.ClusterNode member : members) {
                 load.streamThrough(member);
             }
             awaitMore(load, 50);
-            load.enough();
+            load.stopWriting();
             assertThat(load.failure.get()).isEmpty();
             assertNothingMissed(load);
             assertNothingLost(load, members);
@@ -56,9 +56,9 @@ class GrowingClusterIT {
     }
 
     private static void grow(
-            ChangingCluster cluster, MemberLoad load, CopyOnWriteArrayList<ChangingCluster.Ship> members, String name)
+            ChangingCluster cluster, MemberLoad load, CopyOnWriteArrayList<ChangingCluster.ClusterNode> members, String name)
             throws Exception {
-        ChangingCluster.Ship added = cluster.build(name);
+        ChangingCluster.ClusterNode added = cluster.build(name);
         cluster.add(members.getLast(), added);
         members.add(added);
         cluster.start(added, "existing", members, AT_ONCE);
@@ -69,7 +69,7 @@ class GrowingClusterIT {
     }
 
     private static void shrink(
-            ChangingCluster cluster, MemberLoad load, List<ChangingCluster.Ship> members, ChangingCluster.Ship removed)
+            ChangingCluster cluster, MemberLoad load, List<ChangingCluster.ClusterNode> members, ChangingCluster.ClusterNode removed)
             throws Exception {
         members.remove(removed);
         cluster.remove(members.getLast(), removed);
@@ -87,14 +87,14 @@ class GrowingClusterIT {
     private static void awaitMore(MemberLoad load, int writes) throws Exception {
         int before = load.acknowledged.size();
         ClusterFixture.await(
-                "writes go on", ClusterFixture.PATIENCE, () -> load.acknowledged.size() >= before + writes);
+                "writes go on", ClusterFixture.TIMEOUT, () -> load.acknowledged.size() >= before + writes);
     }
 
     private static void assertNothingMissed(MemberLoad load) throws Exception {
         for (MemberLoad.Watcher watcher : load.watchers) {
             ClusterFixture.await(
                     watcher.name() + " sees all, but not " + missing(load, watcher),
-                    ClusterFixture.PATIENCE,
+                    ClusterFixture.TIMEOUT,
                     () -> missing(load, watcher).isEmpty()
                             || !load.failure.get().isEmpty());
             assertThat(missing(load, watcher)).as(watcher.name()).isEmpty();
@@ -106,8 +106,8 @@ class GrowingClusterIT {
         return watcher.missing(load.acknowledged.keySet());
     }
 
-    private static void assertNothingLost(MemberLoad load, List<ChangingCluster.Ship> members) throws Exception {
-        for (ChangingCluster.Ship member : members) {
+    private static void assertNothingLost(MemberLoad load, List<ChangingCluster.ClusterNode> members) throws Exception {
+        for (ChangingCluster.ClusterNode member : members) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                 KeyNode all =
                         client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Bytes;
@@ -32,19 +32,19 @@ class KilledMembersIT {
     private Path temporary;
 
     @Test
-    void nothingIsLostWhenTwoOfThreeAreKilledUnderLoadAndStartedAgainByTheirPrintedCommands() throws Exception {
+    void losesNoWritesWhenMajorityIsKilledUnderLoadAndRestartedManually() throws Exception {
         Path folder = ClusterFixture.prepare(temporary.resolve("default"));
         List<Process> byHand = new ArrayList<>();
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             cluster.start();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
             Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
             AtomicBoolean enough = new AtomicBoolean();
             List<Thread> writers = new ArrayList<>();
             for (MemberLayout member : cluster.layout().members()) {
                 writers.add(Thread.startVirtualThread(() -> write(member, acknowledged, enough)));
             }
-            ClusterFixture.await("some writes", PATIENCE, () -> acknowledged.size() > 200);
+            ClusterFixture.await("some writes", TIMEOUT, () -> acknowledged.size() > 200);
 
             for (String victim : VICTIMS) {
                 ProcessState.Running running = (ProcessState.Running) cluster.status(victim);
@@ -52,7 +52,7 @@ class KilledMembersIT {
             }
             for (String victim : VICTIMS) {
                 ClusterFixture.await(
-                        victim + " is dead", PATIENCE, () -> cluster.status(victim) instanceof ProcessState.Failed);
+                        victim + " is dead", TIMEOUT, () -> cluster.status(victim) instanceof ProcessState.Failed);
             }
             int before = acknowledged.size();
             for (String victim : VICTIMS) {
@@ -62,7 +62,7 @@ class KilledMembersIT {
                         .redirectOutput(folder.resolve(victim + "-by-hand.log").toFile())
                         .start());
             }
-            ClusterFixture.await("writes go on", PATIENCE, () -> acknowledged.size() > before + 200);
+            ClusterFixture.await("writes go on", TIMEOUT, () -> acknowledged.size() > before + 200);
             enough.set(true);
             for (Thread writer : writers) {
                 writer.join();
@@ -72,7 +72,7 @@ class KilledMembersIT {
                 try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                     ClusterFixture.await(
                             member.name() + " is healthy",
-                            PATIENCE,
+                            TIMEOUT,
                             () -> client.health().value() == Health.HEALTHY);
                     for (String key : acknowledged) {
                         assertThat(client.get(key, ReadOption.QUORUM).value().value())

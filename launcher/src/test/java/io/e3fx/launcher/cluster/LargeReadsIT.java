@@ -67,7 +67,7 @@ class LargeReadsIT {
         List<Integer> ports = ClusterFixture.freePorts(2);
         ClusterLayout cluster = ClusterLayout.of(
                 folder,
-                ClusterRecord.founding(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1))))
+                ClusterRecord.bootstrap(Map.of("etcd1", new MemberPorts(ports.get(0), ports.get(1))))
                         .with(smallHeap));
         MemberLayout only = cluster.members().getFirst();
         List<String> command = new ArrayList<>(
@@ -81,7 +81,7 @@ class LargeReadsIT {
                 .redirectOutput(only.logFile().toFile())
                 .start();
         member = only.endpoint().uri();
-        ClusterFixture.await("the member is healthy", ClusterFixture.PATIENCE, this::isHealthy);
+        ClusterFixture.await("the member is healthy", ClusterFixture.TIMEOUT, this::isHealthy);
     }
 
     @AfterEach

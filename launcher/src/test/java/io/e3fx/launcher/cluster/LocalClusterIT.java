@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -54,7 +54,7 @@ class LocalClusterIT {
     }
 
     @Test
-    void whatIsWrittenThroughOneMemberIsReadThroughAllOfThem() throws Exception {
+    void replicatesWritesToAllMembers() throws Exception {
         startAll();
 
         for (MemberLayout writer : cluster.layout().members()) {
@@ -72,12 +72,12 @@ class LocalClusterIT {
         }
         ClusterFixture.await(
                 "a leader",
-                PATIENCE,
+                TIMEOUT,
                 () -> events(ClusterEvent.LeaderKnown.class).size() == 1);
         for (MemberLayout member : cluster.layout().members()) {
             String name = member.name();
             List<ClusterEvent> start = List.of(
-                    new ClusterEvent.PortsChosen(name, member.ports()),
+                    new ClusterEvent.PortsAssigned(name, member.ports()),
                     new ClusterEvent.ProcessStarted(name, pid(name)),
                     new ClusterEvent.Listening(name, member.endpoint()),
                     new ClusterEvent.Ready(name, member.endpoint()));
@@ -87,14 +87,14 @@ class LocalClusterIT {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its printed command is for another shell")
-    void aMemberThatWasKilledComesBackByItsPrintedCommandWithItsData() throws Exception {
+    void printedCommandRestartsKilledMemberWithItsData() throws Exception {
         startAll();
         MemberLayout victim = cluster.layout().members().get(1);
         long pid = pid("etcd2");
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         ClusterFixture.await(
                 "its death is told",
-                PATIENCE,
+                TIMEOUT,
                 () -> !events(ClusterEvent.Died.class).isEmpty());
         assertThat(events(ClusterEvent.Died.class).getFirst().exitCode()).isEqualTo(KILLED);
         assertThat(cluster.status("etcd2")).isInstanceOf(ProcessState.Failed.class);
@@ -117,32 +117,32 @@ class LocalClusterIT {
     }
 
     @Test
-    void singleMembersAreStoppedKilledAndStartedAgain() throws Exception {
+    void stopsKillsAndRestartsIndividualMembers() throws Exception {
         startAll();
 
-        cluster.orders().carryOut(new Order.Stop("etcd1"));
+        cluster.orders().executeCommand(new ClusterCommand.Stop("etcd1"));
         assertThat(cluster.status("etcd1")).isEqualTo(new ProcessState.Stopped());
         cluster.start("etcd1");
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
 
-        cluster.orders().carryOut(new Order.Kill("etcd3"));
+        cluster.orders().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(cluster.status("etcd3"))
                 .isInstanceOfSatisfying(
                         ProcessState.Failed.class, f -> assertThat(f.exitCode()).isEqualTo(KILLED));
         cluster.start("etcd3");
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
     }
 
     @Test
-    void aSecondOwnerIsRefusedAndToldWhereTheClusterIs() throws Exception {
-        ClusterInUseException refusal = catchThrowableOfType(
+    void rejectsSecondOwnerAndReportsEndpoints() throws Exception {
+        ClusterInUseException rejection = catchThrowableOfType(
                 ClusterInUseException.class, () -> LocalCluster.open(folder, NodeRuntime.find(), _ -> {}));
 
-        assertThat(refusal.endpoints()).isEqualTo(cluster.layout().endpoints());
+        assertThat(rejection.endpoints()).isEqualTo(cluster.layout().endpoints());
     }
 
     @Test
-    void dataAndPortsStayAndOnlyABusyClientPortChanges() throws Exception {
+    void restartKeepsDataAndChangesOnlyBusyClientPort() throws Exception {
         startAll();
         MemberLayout first = cluster.layout().members().getFirst();
         try (V2Client client = client(first)) {
@@ -157,7 +157,7 @@ class LocalClusterIT {
             MemberLayout moved = cluster.layout().members().getFirst();
             assertThat(moved.ports().peerPort()).isEqualTo(first.ports().peerPort());
             assertThat(moved.ports().clientPort()).isNotEqualTo(busy.getLocalPort());
-            assertThat(new KnownCluster(folder).look().layout()).isEqualTo(cluster.layout());
+            assertThat(new KnownCluster(folder).readStatus().layout()).isEqualTo(cluster.layout());
             try (V2Client client = client(moved)) {
                 awaitValue(client, "/kept", "yes");
             }
@@ -166,11 +166,11 @@ class LocalClusterIT {
     }
 
     @Test
-    void aMemberThatCannotStartIsExplainedWhileTheOthersServeAndComesBackWiped() throws Exception {
+    void reportsFailedMemberAndRecoversItByWipe() throws Exception {
         startAll();
         ClusterFixture.fillLog(cluster.layout().endpoints());
-        cluster.orders().carryOut(new Order.Stop("etcd3"));
-        ClusterFixture.damageLog(cluster.layout().member("etcd3").dataDirectory());
+        cluster.orders().executeCommand(new ClusterCommand.Stop("etcd3"));
+        ClusterFixture.corruptLog(cluster.layout().member("etcd3").dataDirectory());
 
         startAll();
 
@@ -186,7 +186,7 @@ class LocalClusterIT {
             client.set("/with/two", "yes");
         }
 
-        assertThat(cluster.orders().carryOut(new Order.Wipe("etcd3"))).startsWith("etcd3 was wiped and has rejoined");
+        assertThat(cluster.orders().executeCommand(new ClusterCommand.Wipe("etcd3"))).startsWith("etcd3 was wiped and has rejoined");
 
         try (V2Client client = client(cluster.layout().member("etcd3"))) {
             awaitValue(client, "/with/two", "yes");
@@ -195,7 +195,7 @@ class LocalClusterIT {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
-    void aMemberThatIsSlowHasNotFailedAndTheOthersServeWithoutIt() throws Exception {
+    void becomesReadyWithoutSlowMemberAndDoesNotFailIt() throws Exception {
         startAll();
         cluster.stop();
         cluster.start();
@@ -207,12 +207,12 @@ class LocalClusterIT {
         assertThat(cluster.status("etcd3")).isEqualTo(new ProcessState.Starting(slow));
         ClusterFixture.fillLog(List.of(cluster.layout().members().getFirst().endpoint()));
         Signals.resume(slow);
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
         assertThat(cluster.status("etcd3")).isEqualTo(new ProcessState.Running(slow));
     }
 
     @Test
-    void whatRunsWithoutAMajorityGoesOnAndTheOthersAreStartedLater() throws Exception {
+    void minorityKeepsRunningUntilOthersAreStarted() throws Exception {
         startAll();
         cluster.stop();
         List<Integer> ports = Stream.of("etcd2", "etcd3")
@@ -222,20 +222,20 @@ class LocalClusterIT {
                 ServerSocket _ = listen(ports.getLast())) {
             startAll();
 
-            assertThat(cluster.quorum().sentence())
+            assertThat(cluster.quorum().message())
                     .isEqualTo("1 of 3 members running; without a quorum, reads and writes fail");
             assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Starting.class);
-            assertThat(cluster.orders().carryOut(new Order.Start(List.of("etcd1"))))
-                    .isEqualTo("etcd1 is running; " + cluster.quorum().sentence());
+            assertThat(cluster.orders().executeCommand(new ClusterCommand.Start(List.of("etcd1"))))
+                    .isEqualTo("etcd1 is running; " + cluster.quorum().message());
         }
 
-        assertThat(cluster.orders().carryOut(new Order.Start(List.of("etcd2", "etcd3"))))
+        assertThat(cluster.orders().executeCommand(new ClusterCommand.Start(List.of("etcd2", "etcd3"))))
                 .contains("etcd2 is ready at ", "etcd3 is ready at ");
     }
 
     private void startAll() throws Exception {
         cluster.start();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
     }
 
     private <E extends ClusterEvent> List<E> events(Class<E> kind) {
@@ -251,7 +251,7 @@ class LocalClusterIT {
     }
 
     private static void awaitHealthy(V2Client client) throws Exception {
-        ClusterFixture.await("health", PATIENCE, () -> {
+        ClusterFixture.await("health", TIMEOUT, () -> {
             try {
                 return client.health().value() == Health.HEALTHY;
             } catch (EtcdException e) {

@@ -28,13 +28,13 @@ class LogTailTest {
     }
 
     @Test
-    void aMemberThatNeverRanHasSaidNothing() throws Exception {
+    void returnsNoLinesIfMemberNeverRan() throws Exception {
         assertThat(tail.last(10)).isEmpty();
         assertThat(tail.next()).isEmpty();
     }
 
     @Test
-    void theLastLinesComeFirstAndThenWhatIsNew() throws Exception {
+    void returnsLastLinesAndThenNewOnes() throws Exception {
         write("one\ntwo\nthree\n");
 
         assertThat(tail.last(2)).containsExactly("two", "three");
@@ -46,7 +46,7 @@ class LogTailTest {
     }
 
     @Test
-    void linesOfTheOlderFileCountWhenTheLogIsShort() throws Exception {
+    void includesRotatedFileIfLogIsShort() throws Exception {
         Files.writeString(NodeLog.older(file), "one\ntwo\n");
         write("three\n");
 
@@ -54,7 +54,7 @@ class LogTailTest {
     }
 
     @Test
-    void nothingIsMissedWhenTheLogIsEmptied() throws Exception {
+    void missesNoLinesAcrossRotation() throws Exception {
         write("one\n");
         assertThat(tail.last(10)).containsExactly("one");
 

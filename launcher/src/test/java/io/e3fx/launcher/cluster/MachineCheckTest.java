@@ -36,7 +36,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void busyPortsOfAClusterThatIsNotThereAreAWarningWithTheirHolder() throws InterruptedException {
+    void warnsOfBusyPortsForNewClusterAndNamesHolder() throws InterruptedException {
         assertThat(ports(_ -> true)).extracting(MachineFinding::verdict).containsOnly(Verdict.OK);
         assertThat(ports(ALL_BUSY))
                 .hasSize(6)
@@ -48,7 +48,7 @@ class MachineCheckTest {
     }
 
     @Test
-    void aBusyPeerPortOfAClusterThatExistsIsAFailure() throws Exception {
+    void failsOnBusyPeerPortOfExistingCluster() throws Exception {
         ClusterFixture.prepare(folder);
 
         assertThat(ports(ALL_BUSY))
@@ -57,14 +57,14 @@ class MachineCheckTest {
     }
 
     @Test
-    void aDamagedClusterIsAFailure() throws Exception {
+    void failsOnCorruptCluster() throws Exception {
         Files.writeString(folder.resolve("cluster.json"), "{");
 
         assertThat(ports(_ -> true)).extracting(MachineFinding::verdict).containsExactly(Verdict.FAIL);
     }
 
     @Test
-    void eachLimitHasItsVerdict() {
+    void mapsThresholdsToVerdicts() {
         assertThat(MachineCheck.java(25, "/jdk").verdict()).isEqualTo(Verdict.OK);
         assertThat(MachineCheck.java(24, "/jdk").verdict()).isEqualTo(Verdict.FAIL);
         assertThat(MachineCheck.disk(Duration.ofMillis(19)).verdict()).isEqualTo(Verdict.OK);
@@ -82,8 +82,8 @@ class MachineCheckTest {
     }
 
     @Test
-    void theDiskIsMeasuredAndLeftAsItWas() throws Exception {
-        assertThat(DiskProbe.medianOfForcedWrites(folder)).isPositive();
+    void diskProbeLeavesNoFiles() throws Exception {
+        assertThat(DiskProbe.medianSyncLatency(folder)).isPositive();
         assertThat(folder).isEmptyDirectory();
     }
 }

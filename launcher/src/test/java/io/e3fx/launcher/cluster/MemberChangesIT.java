@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,7 +42,7 @@ class MemberChangesIT {
         files = new ClusterFiles(folder);
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
         cluster.start();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
     }
 
     @AfterEach
@@ -51,7 +51,7 @@ class MemberChangesIT {
     }
 
     @Test
-    void theNextStartFinishesWhatACrashCutOff() throws Exception {
+    void nextStartCompletesInterruptedChanges() throws Exception {
         write("etcd1", "yes");
 
         // Crashed right after recording the addition.
@@ -80,18 +80,18 @@ class MemberChangesIT {
     }
 
     @Test
-    void aMemberThatWasAddedAndCannotStartIsOfferedForRemoval() throws Exception {
+    void suggestsRemovingAddedMemberThatCannotStart() throws Exception {
         cluster.close();
         Entry joining = joining("etcd4");
         files.save(files.record().orElseThrow().with(joining));
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
         try (ServerSocket _ = new ServerSocket(joining.ports().peerPort(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
             cluster.start();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
         }
         ClusterFixture.await(
                 "it is told",
-                PATIENCE,
+                TIMEOUT,
                 () -> events.stream()
                         .anyMatch(event -> event instanceof ClusterEvent.ChangeUnfinished(var who, var problem)
                                 && who.equals("etcd4")
@@ -112,7 +112,7 @@ class MemberChangesIT {
         files.save(files.record().orElseThrow().with(entry));
         cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
         cluster.start();
-        cluster.awaitReady(PATIENCE);
+        cluster.awaitReady(TIMEOUT);
     }
 
     private void assertSettled(String... names) throws Exception {
@@ -139,7 +139,7 @@ class MemberChangesIT {
     }
 
     private Entry beginning(String name, Unfinished change) throws Exception {
-        return files.record().orElseThrow().entry(name).beginning(change);
+        return files.record().orElseThrow().entry(name).withChange(change);
     }
 
     private String id(String name) throws Exception {

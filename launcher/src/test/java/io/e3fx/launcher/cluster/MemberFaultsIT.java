@@ -29,22 +29,22 @@ class MemberFaultsIT {
     private Path temporary;
 
     @Test
-    void leadersThatAreKilledInTheMiddleOfAnAddAndOfARemovalLeaveAWholeCluster() throws Exception {
+    void survivesLeaderKillsDuringAddAndRemove() throws Exception {
         try (ChangingCluster cluster = new ChangingCluster(temporary.resolve("fleet"))) {
-            List<ChangingCluster.Ship> members = founders(cluster);
-            ChangingCluster.Ship never = cluster.build("never");
+            List<ChangingCluster.ClusterNode> members = initialMembers(cluster);
+            ChangingCluster.ClusterNode never = cluster.build("never");
             cluster.add(members.getFirst(), never);
             write(members, "/with-one-that-never-started");
 
-            ChangingCluster.Ship leader = cluster.leader(members.getFirst());
-            ChangingCluster.Ship added = cluster.build("m4");
-            List<ChangingCluster.Ship> named = new ArrayList<>(members);
+            ChangingCluster.ClusterNode leader = cluster.leader(members.getFirst());
+            ChangingCluster.ClusterNode added = cluster.build("m4");
+            List<ChangingCluster.ClusterNode> named = new ArrayList<>(members);
             named.add(never);
             named.add(added);
             cluster.add(leader, added);
             cluster.start(added, "existing", named, ANY);
             cluster.kill(leader);
-            List<ChangingCluster.Ship> alive = new ArrayList<>(members);
+            List<ChangingCluster.ClusterNode> alive = new ArrayList<>(members);
             alive.remove(leader);
             write(alive, "/without-the-leader");
             cluster.start(leader, "new", members, ANY);
@@ -53,11 +53,11 @@ class MemberFaultsIT {
             members.add(added);
             write(members, "/with-the-fourth");
 
-            cluster.askToRemove(members.getFirst(), never);
-            ChangingCluster.Ship second = cluster.leader(added);
-            ChangingCluster.Ship removed = members.get(second == members.get(0) ? 1 : 0);
+            cluster.requestRemoval(members.getFirst(), never);
+            ChangingCluster.ClusterNode second = cluster.leader(added);
+            ChangingCluster.ClusterNode removed = members.get(second == members.get(0) ? 1 : 0);
             members.remove(removed);
-            Thread removal = Thread.startVirtualThread(() -> askOnce(cluster, second, removed));
+            Thread removal = Thread.startVirtualThread(() -> requestRemovalOnce(cluster, second, removed));
             cluster.kill(second);
             removal.join();
             cluster.start(second, "new", members, ANY);
@@ -70,7 +70,7 @@ class MemberFaultsIT {
     }
 
     /** Sends one removal request. The caller checks the outcome later. */
-    private static void askOnce(ChangingCluster cluster, ChangingCluster.Ship through, ChangingCluster.Ship removed) {
+    private static void requestRemovalOnce(ChangingCluster cluster, ChangingCluster.ClusterNode through, ChangingCluster.ClusterNode removed) {
         try {
             cluster.send(through, "DELETE", "/v2/members/" + removed.id(), "");
         } catch (IOException e) {
@@ -81,7 +81,7 @@ class MemberFaultsIT {
     }
 
     private static void assertDoesNotComeBack(
-            ChangingCluster cluster, ChangingCluster.Ship removed, List<ChangingCluster.Ship> members)
+            ChangingCluster cluster, ChangingCluster.ClusterNode removed, List<ChangingCluster.ClusterNode> members)
             throws Exception {
         cluster.start(removed, "new", members, ANY);
         assertThat(removed.process().waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -90,11 +90,11 @@ class MemberFaultsIT {
     }
 
     @Test
-    void aMemberMovesComesBackToOthersAndIsRefusedWithoutItsData() throws Exception {
+    void memberRejoinsOnNewPortsButIsRejectedWithoutItsData() throws Exception {
         try (ChangingCluster cluster = new ChangingCluster(temporary.resolve("fleet"))) {
-            List<ChangingCluster.Ship> members = founders(cluster);
-            ChangingCluster.Ship moved = members.getLast();
-            ChangingCluster.Ship other = members.getFirst();
+            List<ChangingCluster.ClusterNode> members = initialMembers(cluster);
+            ChangingCluster.ClusterNode moved = members.getLast();
+            ChangingCluster.ClusterNode other = members.getFirst();
             cluster.move(other, moved);
             write(members, "/before");
             cluster.stop(moved);
@@ -103,7 +103,7 @@ class MemberFaultsIT {
             cluster.awaitHealthy(moved);
             ClusterFixture.await(
                     "its new client URL is known",
-                    ClusterFixture.PATIENCE,
+                    ClusterFixture.TIMEOUT,
                     () -> cluster.send(other, "GET", "/v2/members", "")
                             .body()
                             .contains("\"clientURLs\":[\"" + moved.clientUrl() + "\"]"));
@@ -119,7 +119,7 @@ class MemberFaultsIT {
             assertThat(moved.process().exitValue()).isEqualTo(1);
             assertThat(cluster.log(moved)).contains("member " + moved.id() + " has already been bootstrapped");
             // The member can rejoin with a new ID.
-            cluster.askToRemove(other, moved);
+            cluster.requestRemoval(other, moved);
             cluster.add(other, moved);
             cluster.start(moved, "existing", members, ANY);
             cluster.awaitHealthy(moved);
@@ -128,22 +128,22 @@ class MemberFaultsIT {
         }
     }
 
-    private static List<ChangingCluster.Ship> founders(ChangingCluster cluster) throws Exception {
-        List<ChangingCluster.Ship> members = new ArrayList<>();
+    private static List<ChangingCluster.ClusterNode> initialMembers(ChangingCluster cluster) throws Exception {
+        List<ChangingCluster.ClusterNode> members = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
             members.add(cluster.build("m" + i));
         }
-        cluster.found(members, ANY);
+        cluster.bootstrap(members, ANY);
         return members;
     }
 
     /** Writes through each member, retrying until it accepts the write. */
-    private static void write(List<ChangingCluster.Ship> members, String directory) throws Exception {
-        for (ChangingCluster.Ship member : members) {
+    private static void write(List<ChangingCluster.ClusterNode> members, String directory) throws Exception {
+        for (ChangingCluster.ClusterNode member : members) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                 ClusterFixture.await(
                         "a write through " + member.name(),
-                        ClusterFixture.PATIENCE,
+                        ClusterFixture.TIMEOUT,
                         () -> isWritten(client, directory + "/" + member.name()));
             }
         }

@@ -25,7 +25,7 @@ final class MemberLoad implements AutoCloseable {
 
     static final String DIRECTORY = "/load";
 
-    private final AtomicBoolean enough = new AtomicBoolean();
+    private final AtomicBoolean stopWriting = new AtomicBoolean();
     private final List<Thread> writers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
@@ -60,13 +60,13 @@ final class MemberLoad implements AutoCloseable {
     }
 
     /** Writes each key once, and records it only if the write was acknowledged. */
-    void writeThrough(ChangingCluster.Ship member) {
+    void writeThrough(ChangingCluster.ClusterNode member) {
         writers.add(Thread.startVirtualThread(() -> write(member)));
     }
 
-    private void write(ChangingCluster.Ship member) {
+    private void write(ChangingCluster.ClusterNode member) {
         try (V2Client client = new V2Client(List.of(member.endpoint()))) {
-            for (int i = 0; !enough.get(); i++) {
+            for (int i = 0; !stopWriting.get(); i++) {
                 String key = DIRECTORY + "/" + member.name() + "-" + i;
                 try {
                     Event event = client.set(key, key).value();
@@ -86,18 +86,18 @@ final class MemberLoad implements AutoCloseable {
      *
      * @param others may be modified concurrently
      */
-    void pollThrough(ChangingCluster.Ship member, CopyOnWriteArrayList<ChangingCluster.Ship> others, long fromIndex) {
+    void pollThrough(ChangingCluster.ClusterNode member, CopyOnWriteArrayList<ChangingCluster.ClusterNode> others, long fromIndex) {
         Watcher watcher = new Watcher("poll at " + member.name(), fromIndex);
         watchers.add(watcher);
         threads.add(Thread.startVirtualThread(() -> poll(watcher, member, others)));
     }
 
-    private void poll(Watcher watcher, ChangingCluster.Ship first, CopyOnWriteArrayList<ChangingCluster.Ship> others) {
-        ChangingCluster.Ship ship = first;
+    private void poll(Watcher watcher, ChangingCluster.ClusterNode first, CopyOnWriteArrayList<ChangingCluster.ClusterNode> others) {
+        ChangingCluster.ClusterNode node = first;
         long next = watcher.fromIndex;
         int turn = 0;
         while (!Thread.currentThread().isInterrupted()) {
-            try (V2Client client = new V2Client(List.of(ship.endpoint()))) {
+            try (V2Client client = new V2Client(List.of(node.endpoint()))) {
                 while (true) {
                     Watch watch = Watch.subtree(Key.of(DIRECTORY)).from(next);
                     var event = client.poll(watch, Duration.ofSeconds(5)).value();
@@ -112,8 +112,8 @@ final class MemberLoad implements AutoCloseable {
                     failure.compareAndSet("", watcher.name + ": " + e.getMessage());
                     return;
                 }
-                List<ChangingCluster.Ship> now = List.copyOf(others);
-                ship = now.get(turn++ % now.size());
+                List<ChangingCluster.ClusterNode> now = List.copyOf(others);
+                node = now.get(turn++ % now.size());
                 LockSupport.parkNanos(BETWEEN_WRITES.toNanos());
             } catch (InterruptedException e) {
                 return;
@@ -122,13 +122,13 @@ final class MemberLoad implements AutoCloseable {
     }
 
     /** Opens a streaming watch on the member. The stream must not break. */
-    void streamThrough(ChangingCluster.Ship member) {
+    void streamThrough(ChangingCluster.ClusterNode member) {
         Watcher watcher = new Watcher("stream at " + member.name(), Long.MAX_VALUE);
         watchers.add(watcher);
         threads.add(Thread.startVirtualThread(() -> stream(watcher, member)));
     }
 
-    private void stream(Watcher watcher, ChangingCluster.Ship member) {
+    private void stream(Watcher watcher, ChangingCluster.ClusterNode member) {
         try (V2Client client = new V2Client(List.of(member.endpoint()));
                 WatchStream stream = client.stream(Watch.subtree(Key.of(DIRECTORY)))) {
             watcher.fromIndex = stream.start().etcdIndex().orElseThrow() + 1;
@@ -148,8 +148,8 @@ final class MemberLoad implements AutoCloseable {
     }
 
     /** Stops the writers. The watchers continue. */
-    void enough() throws InterruptedException {
-        enough.set(true);
+    void stopWriting() throws InterruptedException {
+        stopWriting.set(true);
         for (Thread writer : writers) {
             writer.join();
         }
@@ -157,7 +157,7 @@ final class MemberLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        enough.set(true);
+        stopWriting.set(true);
         threads.forEach(Thread::interrupt);
     }
 }

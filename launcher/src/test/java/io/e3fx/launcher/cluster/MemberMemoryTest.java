@@ -14,7 +14,7 @@ class MemberMemoryTest {
     private static final long MIB = 1 << 20;
 
     @Test
-    void memoryIsSizedForASnapshotOrTheErrorSaysWhatHelps() throws Exception {
+    void sizesHeapForSnapshotOrSuggestsFix() throws Exception {
         long machine = 16_384 * MIB;
         Optional<MemberMemory> small = Optional.of(MemberMemory.parse("2g"));
 
@@ -30,13 +30,13 @@ class MemberMemoryTest {
 
     @ParameterizedTest
     @CsvSource({"128m, 128m", "2048M, 2g", "1.5g, 1536m", "8Gi, 8g", "8 GB, 8g", "512MiB, 512m", "1024g, 1024g"})
-    void sizesAreReadAsDockerKubernetesAndPeopleWriteThem(String text, String expected) {
+    void parsesCommonSizeNotations(String text, String expected) {
         assertThat(MemberMemory.parse(text)).hasToString(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "8", "127m", "1025g", "-1g", "1,5g", "lots", "999999999g"})
-    void otherTextsAreRejected(String text) {
+    void rejectsInvalidSizes(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> MemberMemory.parse(text));
     }
 }

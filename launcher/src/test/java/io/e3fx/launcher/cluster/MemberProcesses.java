@@ -35,7 +35,7 @@ public final class MemberProcesses implements AutoCloseable {
             ports.put("etcd" + (i + 1), new MemberPorts(free.get(2 * i), free.get(2 * i + 1)));
         }
         Files.createDirectories(folder);
-        MemberProcesses members = new MemberProcesses(ClusterLayout.of(folder, ClusterRecord.founding(ports)));
+        MemberProcesses members = new MemberProcesses(ClusterLayout.of(folder, ClusterRecord.bootstrap(ports)));
         try {
             members.startAll(List.of(moreFlags));
             return members;
@@ -59,7 +59,7 @@ public final class MemberProcesses implements AutoCloseable {
         for (MemberLayout member : layout.members()) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                 ClusterFixture.await(
-                        member.name() + " is healthy and founded", ClusterFixture.PATIENCE, () -> isReady(client));
+                        member.name() + " is healthy and founded", ClusterFixture.TIMEOUT, () -> isReady(client));
             }
         }
     }

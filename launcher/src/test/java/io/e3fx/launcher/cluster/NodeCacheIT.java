@@ -53,7 +53,7 @@ final class NodeCacheIT {
     }
 
     @Test
-    void jarsThatDoNotRunMakeNoCache() throws Exception {
+    void createsNoCacheFromBrokenJars() throws Exception {
         Path jar = Files.createFile(folder.resolve("node-1.jar"));
         Files.createFile(folder.resolve(NodeRuntime.JVM_OPTIONS));
         NodeRuntime broken = new NodeRuntime(NodeRuntime.find().javaHome(), jar, Optional.empty());

@@ -60,26 +60,26 @@ class NodeCommandTest {
     }
 
     @Test
-    void aMemberStartsWithTheCacheWhereThereIsOne() {
+    void usesAotCacheIfPresent() {
         assertThat(RUNTIME.withCache(Path.of("/opt/node.aot")).command(List.of("--name", "x")))
                 .containsSubsequence("-XX:AOTCache=/opt/node.aot", "-jar", "--name", "x");
     }
 
     @Test
-    void theLaunchersOwnMembersEndWithIt() {
+    void managedMembersExitWithOwner() {
         assertThat(command().owned())
                 .containsSubsequence(command().arguments())
                 .endsWith("--exit-on-stdin-close", "--stay-file", "/data/default/stay", "--fault-injection");
     }
 
     @Test
-    void aLineForAPosixShellQuotesWhatNeedsIt() {
+    void posixLineQuotesSpecialCharacters() {
         assertThat(new NodeCommand(List.of("a", "b c", "it's", "*", "$x", "", "ü", "k=v,w:/x"), STAY).posixLine())
                 .isEqualTo("a 'b c' 'it'\\''s' '*' '$x' '' 'ü' k=v,w:/x");
     }
 
     @Test
-    void aPosixShellReadsTheLineBack() throws Exception {
+    void posixLineRoundTripsThroughShell() throws Exception {
         List<String> arguments = List.of("printf", "%s\\n", "a b", "it's \"so\"", "$HOME `x` \\ *", "", "ü;|&<>()#!~");
 
         Process shell = new ProcessBuilder("sh", "-c", new NodeCommand(arguments, STAY).posixLine()).start();
@@ -91,7 +91,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void aLineForCmdQuotesWithDoubleQuotes() {
+    void windowsLineUsesDoubleQuotes() {
         assertThat(new NodeCommand(List.of("C:\\jdk 25\\bin\\java.exe", "-cp", "C:\\lib\\*", "--name", "etcd1"), STAY)
                         .windowsLine())
                 .isEqualTo("\"C:\\jdk 25\\bin\\java.exe\" -cp \"C:\\lib\\*\" --name etcd1");
@@ -101,7 +101,7 @@ class NodeCommandTest {
         SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
         ports.put("etcd1", new MemberPorts(2379, 2380));
         ports.put("etcd2", new MemberPorts(22379, 22380));
-        ClusterLayout layout = ClusterLayout.of(Path.of("/data/default"), ClusterRecord.founding(ports));
+        ClusterLayout layout = ClusterLayout.of(Path.of("/data/default"), ClusterRecord.bootstrap(ports));
         return NodeCommand.of(RUNTIME, layout, layout.members().get(1));
     }
 }

@@ -28,7 +28,7 @@ class NodeLogTest {
     }
 
     @Test
-    void theLastLinesAreThoseOfThisRun() throws Exception {
+    void lastLinesExcludeEarlierRuns() throws Exception {
         Files.writeString(file, "of the run before\n");
         log.beginRun();
         Files.writeString(file, "first\n\nsecond\n", StandardOpenOption.APPEND);
@@ -57,7 +57,7 @@ class NodeLogTest {
     }
 
     @Test
-    void aLongLogIsPutAsideAtTheNextStart() throws Exception {
+    void rotatesLargeLogAtNextStart() throws Exception {
         Files.write(file, new byte[4 << 20]);
         log.beginRun();
         assertThat(file).hasSize(4 << 20);
@@ -69,16 +69,16 @@ class NodeLogTest {
     }
 
     @Test
-    void aLogThatGrowsIsEmptiedUnderItsWriter() throws Exception {
+    void rotatesLogWhileItIsBeingWritten() throws Exception {
         log.beginRun();
         try (OutputStream writer = Files.newOutputStream(file, CREATE, APPEND)) {
             writer.write(new byte[(4 << 20) + 1]);
-            log.keepSmall();
+            log.rotateIfLarge();
             writer.write("after\n".getBytes(StandardCharsets.UTF_8));
 
             assertThat(file).hasContent("after\n");
             assertThat(log.lastLines()).containsExactly("after");
-            log.keepSmall();
+            log.rotateIfLarge();
             assertThat(folder.resolve("etcd1.log.1")).hasSize((4 << 20) + 1);
         }
     }

@@ -30,14 +30,14 @@ class OwnerPortTest {
     @TempDir
     private Path folder;
 
-    private final List<Order> carriedOut = new CopyOnWriteArrayList<>();
+    private final List<ClusterCommand> executed = new CopyOnWriteArrayList<>();
     private ClusterFiles files;
     private OwnerPort port;
 
     @BeforeEach
     void openPort() throws Exception {
         files = new ClusterFiles(folder);
-        port = new OwnerPort(files, this::carryOut);
+        port = new OwnerPort(files, this::execute);
         port.open();
     }
 
@@ -46,58 +46,58 @@ class OwnerPortTest {
         port.close();
     }
 
-    private String carryOut(Order order) throws ClusterException {
-        carriedOut.add(order);
-        if (order.equals(new Order.Kill("nobody"))) {
+    private String execute(ClusterCommand command) throws ClusterException {
+        executed.add(command);
+        if (command.equals(new ClusterCommand.Kill("nobody"))) {
             throw new ClusterException("there is no\nnobody");
         }
-        return "done: " + OrderText.format(order);
+        return "done: " + CommandCodec.format(command);
     }
 
-    static List<Order> orders() {
+    static List<ClusterCommand> orders() {
         return List.of(
-                new Order.Start(List.of("etcd1")),
-                new Order.Start(List.of("etcd1", "etcd2", "etcd3")),
-                new Order.Stop("etcd1"),
-                new Order.Kill("etcd2"),
-                new Order.Pause("etcd3"),
-                new Order.Resume("etcd3"),
-                new Order.Isolate("etcd1", Duration.ofSeconds(90)),
-                new Order.Slow("etcd1", Duration.ofMillis(1500), Duration.ofHours(1)),
-                new Order.Heal(Optional.of("etcd1")),
-                new Order.Heal(Optional.empty()),
-                new Order.Add(Optional.empty()),
-                new Order.Add(Optional.of("spare")),
-                new Order.Remove("etcd1"),
-                new Order.Wipe("etcd2"),
-                new Order.Down());
+                new ClusterCommand.Start(List.of("etcd1")),
+                new ClusterCommand.Start(List.of("etcd1", "etcd2", "etcd3")),
+                new ClusterCommand.Stop("etcd1"),
+                new ClusterCommand.Kill("etcd2"),
+                new ClusterCommand.Pause("etcd3"),
+                new ClusterCommand.Resume("etcd3"),
+                new ClusterCommand.Isolate("etcd1", Duration.ofSeconds(90)),
+                new ClusterCommand.Slow("etcd1", Duration.ofMillis(1500), Duration.ofHours(1)),
+                new ClusterCommand.Heal(Optional.of("etcd1")),
+                new ClusterCommand.Heal(Optional.empty()),
+                new ClusterCommand.Add(Optional.empty()),
+                new ClusterCommand.Add(Optional.of("spare")),
+                new ClusterCommand.Remove("etcd1"),
+                new ClusterCommand.Wipe("etcd2"),
+                new ClusterCommand.Down());
     }
 
     @ParameterizedTest
     @MethodSource("orders")
-    void everyOrderReachesTheOwnerAndIsAnswered(Order order) throws Exception {
+    void deliversEveryCommandAndReturnsResponse(ClusterCommand command) throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
-        assertThat(link.give(order)).contains("done: " + OrderText.format(order));
-        assertThat(carriedOut).containsExactly(order);
+        assertThat(link.send(command)).contains("done: " + CommandCodec.format(command));
+        assertThat(executed).containsExactly(command);
     }
 
     @Test
-    void whatWasNotPossibleIsSaidInOneLine() {
+    void reportsFailureInOneLine() {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
-        assertThatThrownBy(() -> link.give(new Order.Kill("nobody")))
+        assertThatThrownBy(() -> link.send(new ClusterCommand.Kill("nobody")))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("there is no nobody");
     }
 
     @Test
-    void nobodyIsHeardWithoutTheSecret() throws Exception {
+    void rejectsRequestsWithoutSecret() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
         OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()));
 
-        assertThatThrownBy(() -> guess.give(new Order.Down())).hasMessage("no");
-        assertThat(carriedOut).isEmpty();
+        assertThatThrownBy(() -> guess.send(new ClusterCommand.Down())).hasMessage("no");
+        assertThat(executed).isEmpty();
     }
 
     @ParameterizedTest
@@ -116,46 +116,46 @@ class OwnerPortTest {
                 "slow etcd1 200ms",
                 "heal etcd1 etcd2"
             })
-    void whatIsNoOrderIsRefused(String words) throws Exception {
+    void rejectsMalformedCommands(String words) throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
         String secret = words.equals("down") ? "" : link.secret();
 
         assertThat(raw(link.port(), secret + " " + words + "\n")).startsWith("error ");
-        assertThat(carriedOut).isEmpty();
+        assertThat(executed).isEmpty();
     }
 
     @Test
-    void aLineThatNeverEndsIsCutOff() throws Exception {
+    void disconnectsOnOverlongLine() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
         assertThat(raw(link.port(), "x".repeat(5_000))).isEmpty();
-        assertThat(link.give(new Order.Down())).isPresent();
+        assertThat(link.send(new ClusterCommand.Down())).isPresent();
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no such permissions")
     void onlyTheUserCanReadTheSecret() throws Exception {
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.orders())))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.commandPortFile())))
                 .isEqualTo("rw-------");
     }
 
     @Test
-    void anOwnerThatHasGoneIsNotThere() throws Exception {
+    void findsNoOwnerAfterItExits() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
         port.close();
 
         assertThat(OwnerLink.find(files)).isEmpty();
-        assertThat(link.give(new Order.Down())).isEmpty();
+        assertThat(link.send(new ClusterCommand.Down())).isEmpty();
     }
 
     /** A killed owner leaves its file behind, and another owner may be assigned the same port. */
     @Test
-    void theOwnerOfAnotherClusterIsNotTakenForOne() throws Exception {
+    void ignoresOtherClustersOwnerOnReusedPort() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
         Files.writeString(
-                files.orders(), link.port() + " " + "0".repeat(link.secret().length()));
+                files.commandPortFile(), link.port() + " " + "0".repeat(link.secret().length()));
 
         assertThat(OwnerLink.find(files)).isEmpty();
         assertThat(OwnerLink.isOwned(files)).isFalse();

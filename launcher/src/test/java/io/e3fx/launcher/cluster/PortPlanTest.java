@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.cluster.ClusterEvent.PortShifted;
 import io.e3fx.launcher.cluster.ClusterEvent.PortUse;
-import io.e3fx.launcher.cluster.ClusterEvent.PortsOfOther;
+import io.e3fx.launcher.cluster.ClusterEvent.PortsOwnedByOtherCluster;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.condition.OS;
 class PortPlanTest {
 
     @Test
-    void aClusterIsFoundedOnTheUsualPorts() throws Exception {
-        PortPlan plan = PortPlan.founding(usual(), OtherClusterPorts.NONE, busy());
+    void newClusterUsesDefaultPorts() throws Exception {
+        PortPlan plan = PortPlan.bootstrapping(usual(), OtherClusterPorts.NONE, busy());
 
         assertThat(plan.ports()).isEqualTo(usual());
         assertThat(plan.ports().sequencedKeySet()).containsExactly("etcd1", "etcd2", "etcd3");
@@ -31,8 +31,8 @@ class PortPlanTest {
     }
 
     @Test
-    void busyPortsAreReplacedByTheNextFreeOnesAndSaid() throws Exception {
-        PortPlan plan = PortPlan.founding(usual(), OtherClusterPorts.NONE, busy(2379, 2389, 22380));
+    void replacesAndReportsBusyPorts() throws Exception {
+        PortPlan plan = PortPlan.bootstrapping(usual(), OtherClusterPorts.NONE, busy(2379, 2389, 22380));
 
         SequencedMap<String, MemberPorts> expected = usual();
         expected.put("etcd1", new MemberPorts(2399, 2380));
@@ -56,20 +56,20 @@ class PortPlanTest {
     }
 
     @Test
-    void whenEveryCandidateIsBusyItSaysSo() {
-        assertThatThrownBy(() -> PortPlan.founding(usual(), OtherClusterPorts.NONE, _ -> false))
+    void failsIfAllCandidatesAreBusy() {
+        assertThatThrownBy(() -> PortPlan.bootstrapping(usual(), OtherClusterPorts.NONE, _ -> false))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("no free port for etcd1 between 1379 and 2729: stop a program that uses one of them");
     }
 
     @Test
-    void aRestartKeepsItsPortsButForBusyClientPorts() throws Exception {
-        SequencedMap<String, MemberPorts> remembered = usual();
-        remembered.put("etcd2", new MemberPorts(22379, 22390));
+    void restartChangesOnlyBusyClientPorts() throws Exception {
+        SequencedMap<String, MemberPorts> stored = usual();
+        stored.put("etcd2", new MemberPorts(22379, 22390));
 
-        PortPlan plan = restarting(remembered, busy(32379));
+        PortPlan plan = restarting(stored, busy(32379));
 
-        SequencedMap<String, MemberPorts> expected = new LinkedHashMap<>(remembered);
+        SequencedMap<String, MemberPorts> expected = new LinkedHashMap<>(stored);
         expected.put("etcd3", new MemberPorts(32389, 32380));
         assertThat(plan.ports()).isEqualTo(expected);
         assertThat(plan.shifts())
@@ -77,14 +77,14 @@ class PortPlanTest {
     }
 
     @Test
-    void aClientPortComesBackWhenItIsFreeAndIsNobodysMeanwhile() throws Exception {
-        ClusterRecord founded = ClusterRecord.founding(usual());
-        ClusterRecord displaced = restarting(usual(), busy(2379)).applyTo(founded);
+    void reservesPreferredClientPortAndRestoresItWhenFree() throws Exception {
+        ClusterRecord created = ClusterRecord.bootstrap(usual());
+        ClusterRecord displaced = restarting(usual(), busy(2379)).applyTo(created);
         assertThat(displaced.entry("etcd1").ports().clientPort()).isEqualTo(2389);
         ClusterRecord twice = again(displaced, busy(2379, 2389)).applyTo(displaced);
         assertThat(twice.entry("etcd1").ports().clientPort()).isEqualTo(2399);
 
-        assertThat(again(twice, busy()).applyTo(twice)).isEqualTo(founded);
+        assertThat(again(twice, busy()).applyTo(twice)).isEqualTo(created);
         assertThat(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy()).applyTo(twice))
                 .isEqualTo(twice);
     }
@@ -94,29 +94,29 @@ class PortPlanTest {
     }
 
     @Test
-    void oneMoreMemberTakesTheUsualPortsOfItsNameBesideUsualOnes() throws Exception {
-        PortPlan plan = PortPlan.joining(ClusterRecord.founding(usual()), "etcd4", OtherClusterPorts.NONE, busy());
+    void addedMemberUsesDefaultPortsIfOthersDo() throws Exception {
+        PortPlan plan = PortPlan.joining(ClusterRecord.bootstrap(usual()), "etcd4", OtherClusterPorts.NONE, busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42379, 42380)));
         assertThat(plan.shifts()).isEmpty();
     }
 
     @Test
-    void oneMoreMemberElsewhereIsTenAboveTheLastAndTakesNobodysPorts() throws Exception {
+    void addedMemberOtherwiseUsesFreePortsTenAboveLast() throws Exception {
         SequencedMap<String, MemberPorts> others = new LinkedHashMap<>();
         others.put("a", new MemberPorts(4021, 4032));
         others.put("b", new MemberPorts(4001, 4022));
 
-        PortPlan plan = PortPlan.joining(ClusterRecord.founding(others), "etcd1", OtherClusterPorts.NONE, busy(4011));
+        PortPlan plan = PortPlan.joining(ClusterRecord.bootstrap(others), "etcd1", OtherClusterPorts.NONE, busy(4011));
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd1", new MemberPorts(4031, 4042)));
         assertThat(plan.shifts()).contains(new PortShifted("etcd1", PortUse.CLIENT, 4011, 4031, Optional.empty()));
     }
 
     @Test
-    void portsOfMembersThatAreNotToBeStartedAreNotLookedAt() throws Exception {
+    void checksOnlyPortsOfStartingMembers() throws Exception {
         PortPlan plan = PortPlan.restarting(
-                ClusterRecord.founding(usual()), List.of("etcd3"), OtherClusterPorts.NONE, busy(2379, 22380, 32379));
+                ClusterRecord.bootstrap(usual()), List.of("etcd3"), OtherClusterPorts.NONE, busy(2379, 22380, 32379));
 
         SequencedMap<String, MemberPorts> expected = usual();
         expected.put("etcd3", new MemberPorts(32389, 32380));
@@ -125,42 +125,42 @@ class PortPlanTest {
     }
 
     @Test
-    void portsOfAnotherClusterArePassedOverAndSaidOnce() throws Exception {
-        PortPlan plan = PortPlan.founding(usual(), otherPorts("a", usual()), busy(2389));
+    void skipsOtherClustersPortsAndReportsOnce() throws Exception {
+        PortPlan plan = PortPlan.bootstrapping(usual(), otherPorts("a", usual()), busy(2389));
 
         SequencedMap<String, MemberPorts> expected = new LinkedHashMap<>();
         expected.put("etcd1", new MemberPorts(2399, 2390));
         expected.put("etcd2", new MemberPorts(22389, 22390));
         expected.put("etcd3", new MemberPorts(32389, 32390));
         assertThat(plan.ports()).isEqualTo(expected);
-        assertThat(plan.shifts()).containsExactly(new PortsOfOther(2379, "a", List.of(2399, 22389, 32389)));
+        assertThat(plan.shifts()).containsExactly(new PortsOwnedByOtherCluster(2379, "a", List.of(2399, 22389, 32389)));
     }
 
     @Test
-    void aMemberThatJoinsTakesNoPortOfAnotherCluster() throws Exception {
+    void joiningMemberAvoidsOtherClustersPorts() throws Exception {
         SequencedMap<String, MemberPorts> other = new LinkedHashMap<>();
         other.put("etcd4", new MemberPorts(42379, 42380));
 
-        PortPlan plan = PortPlan.joining(ClusterRecord.founding(usual()), "etcd4", otherPorts("a", other), busy());
+        PortPlan plan = PortPlan.joining(ClusterRecord.bootstrap(usual()), "etcd4", otherPorts("a", other), busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42389, 42390)));
-        assertThat(plan.shifts()).containsExactly(new PortsOfOther(42379, "a", List.of(42389)));
+        assertThat(plan.shifts()).containsExactly(new PortsOwnedByOtherCluster(42379, "a", List.of(42389)));
     }
 
     @Test
-    void aClusterKeepsItsPortsAlsoWhereAnotherHasThemToo() throws Exception {
+    void existingClusterKeepsPortsSharedWithAnother() throws Exception {
         assertThat(PortPlan.restarting(
-                                ClusterRecord.founding(usual()), usual().keySet(), otherPorts("a", usual()), busy())
+                                ClusterRecord.bootstrap(usual()), usual().keySet(), otherPorts("a", usual()), busy())
                         .ports())
                 .isEqualTo(usual());
     }
 
     @Test
-    void aHundredAndTwentySevenClustersHavePortsOfTheirOwn() throws Exception {
+    void assignsDistinctPortsTo127Clusters() throws Exception {
         Map<Integer, String> owners = new HashMap<>();
         for (int i = 0; i < 127; i++) {
             String name = "c" + i;
-            PortPlan plan = PortPlan.founding(usual(), new OtherClusterPorts(owners), busy());
+            PortPlan plan = PortPlan.bootstrapping(usual(), new OtherClusterPorts(owners), busy());
             for (MemberPorts ports : plan.ports().values()) {
                 assertThat(owners.put(ports.clientPort(), name)).isNull();
                 assertThat(owners.put(ports.peerPort(), name)).isNull();
@@ -170,13 +170,13 @@ class PortPlanTest {
 
         OtherClusterPorts full = new OtherClusterPorts(
                 IntStream.rangeClosed(1, 65_535).boxed().collect(Collectors.toMap(port -> port, _ -> "c")));
-        assertThatThrownBy(() -> PortPlan.founding(usual(), full, busy()))
+        assertThatThrownBy(() -> PortPlan.bootstrapping(usual(), full, busy()))
                 .hasMessageEndingWith(
                         ": stop a program that uses one of them, or delete a cluster with 'e3fx reset NAME --forget'");
     }
 
     @Test
-    void portsAreTriedAgainstTheSystem() throws Exception {
+    void probesRealPorts() throws Exception {
         try (var socket = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThat(PortProbe.ofLoopback().isFree(socket.getLocalPort())).isFalse();
         }
@@ -184,7 +184,7 @@ class PortPlanTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void theProgramThatHasAPortIsNamed() throws Exception {
+    void identifiesProgramHoldingPort() throws Exception {
         try (var socket = new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThat(PortProbe.ofLoopback().holder(socket.getLocalPort()))
                     .contains("java (process " + ProcessHandle.current().pid() + ")");
@@ -200,9 +200,9 @@ class PortPlanTest {
         return ports;
     }
 
-    private static PortPlan restarting(SequencedMap<String, MemberPorts> remembered, PortProbe probe) throws Exception {
+    private static PortPlan restarting(SequencedMap<String, MemberPorts> stored, PortProbe probe) throws Exception {
         return PortPlan.restarting(
-                ClusterRecord.founding(remembered), remembered.keySet(), OtherClusterPorts.NONE, probe);
+                ClusterRecord.bootstrap(stored), stored.keySet(), OtherClusterPorts.NONE, probe);
     }
 
     private static OtherClusterPorts otherPorts(String name, Map<String, MemberPorts> members) {

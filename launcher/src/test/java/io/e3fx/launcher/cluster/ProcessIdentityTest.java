@@ -15,21 +15,21 @@ class ProcessIdentityTest {
     private static final ProcessIdentity SELF = ProcessIdentity.of(ProcessHandle.current());
 
     @Test
-    void aProcessThatRunsIsFound() {
+    void findsRunningProcess() {
         assertThat(SELF.find()).contains(ProcessHandle.current());
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void itIsFoundAfterTheClockWasSet() {
+    void findsProcessAfterClockChange() {
         Instant otherwise = SELF.startedAt().plus(Duration.ofHours(3));
 
-        assertThat(new ProcessIdentity(SELF.pid(), otherwise, SELF.birth()).find())
+        assertThat(new ProcessIdentity(SELF.pid(), otherwise, SELF.startTime()).find())
                 .isPresent();
     }
 
     @Test
-    void oneThatBeganAtAnotherTimeIsAnother() {
+    void distinguishesProcessesByStartTime() {
         Instant earlier = SELF.startedAt().minus(Duration.ofHours(1));
 
         assertThat(new ProcessIdentity(SELF.pid(), earlier, Optional.empty()).find())
@@ -40,7 +40,7 @@ class ProcessIdentityTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void oneThatHasEndedAndThatNobodyHasLookedAfterIsNotFound() throws Exception {
+    void doesNotFindZombieProcess() throws Exception {
         // The shell execs a program that never reaps its child.
         Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & echo $!; exec sleep 60").start();
         try (BufferedReader out = parent.inputReader()) {
@@ -62,12 +62,12 @@ class ProcessIdentityTest {
     }
 
     @Test
-    void theNameOfAProgramMayHoldAnything() {
+    void parsesStatWithArbitraryProgramName() {
         String rest = " S 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 4711 20 21";
 
-        assertThat(ProcessBirth.ticks("7 (a) b) (c)" + rest)).contains("4711");
-        assertThat(ProcessBirth.ticks("7 (a)" + rest.replace(" S", " Z"))).isEmpty();
-        assertThat(ProcessBirth.ticks("7 (a) S 1 2")).isEmpty();
-        assertThat(ProcessBirth.ticks("rubbish")).isEmpty();
+        assertThat(ProcessStartTime.ticks("7 (a) b) (c)" + rest)).contains("4711");
+        assertThat(ProcessStartTime.ticks("7 (a)" + rest.replace(" S", " Z"))).isEmpty();
+        assertThat(ProcessStartTime.ticks("7 (a) S 1 2")).isEmpty();
+        assertThat(ProcessStartTime.ticks("rubbish")).isEmpty();
     }
 }

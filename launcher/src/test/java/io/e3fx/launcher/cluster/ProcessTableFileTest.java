@@ -2,7 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.ProcessTable.End;
+import io.e3fx.launcher.cluster.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.ProcessTable.Run;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,18 +17,18 @@ class ProcessTableFileTest {
 
     /** The previous owner left the process running, and still observes its exit when the next owner stops it. */
     @Test
-    void anOwnerThatHasGivenUpDoesNotOverwriteWhatTheNextOneNotes() {
+    void closedOwnerDoesNotOverwriteNextOwnersTable() {
         ClusterFiles files = new ClusterFiles(folder);
         ProcessTableFile first = new ProcessTableFile(files);
-        first.note(
+        first.onEvent(
                 new ClusterEvent.ProcessStarted("etcd1", ProcessHandle.current().pid()));
         first.close();
         ProcessTableFile next = new ProcessTableFile(files);
-        next.note(new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
+        next.onEvent(new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
 
-        next.note(new ClusterEvent.Stopped("etcd1"));
-        first.note(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));
+        next.onEvent(new ClusterEvent.Stopped("etcd1"));
+        first.onEvent(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));
 
-        assertThat(files.runs().run("etcd1").flatMap(Run::end)).contains(new End(true, OptionalInt.empty()));
+        assertThat(files.runs().run("etcd1").flatMap(Run::exit)).contains(new Exit(true, OptionalInt.empty()));
     }
 }

@@ -59,7 +59,7 @@ public final class RealEtcdCluster implements AutoCloseable {
             for (int i = 0; i < members; i++) {
                 cluster.processes.add(member(i, folder, ports).start());
             }
-            ClusterFixture.await("etcd is healthy", ClusterFixture.PATIENCE, cluster::isHealthy);
+            ClusterFixture.await("etcd is healthy", ClusterFixture.TIMEOUT, cluster::isHealthy);
             return cluster;
         } catch (Exception | AssertionError e) {
             cluster.close();
@@ -95,14 +95,14 @@ public final class RealEtcdCluster implements AutoCloseable {
         }
     }
 
-    private static ProcessBuilder member(int place, Path folder, List<Integer> ports) {
+    private static ProcessBuilder member(int index, Path folder, List<Integer> ports) {
         int members = ports.size() / 2;
-        String founders = IntStream.range(0, members)
+        String initialMembers = IntStream.range(0, members)
                 .mapToObj(i -> name(i) + "=" + url(ports.get(i)))
                 .collect(Collectors.joining(","));
-        String name = name(place);
-        String peer = url(ports.get(place));
-        String client = url(ports.get(members + place));
+        String name = name(index);
+        String peer = url(ports.get(index));
+        String client = url(ports.get(members + index));
         ProcessBuilder builder = new ProcessBuilder(
                         "etcd",
                         "--enable-v2=true",
@@ -112,7 +112,7 @@ public final class RealEtcdCluster implements AutoCloseable {
                         "--initial-advertise-peer-urls=" + peer,
                         "--listen-client-urls=" + client,
                         "--advertise-client-urls=" + client,
-                        "--initial-cluster=" + founders,
+                        "--initial-cluster=" + initialMembers,
                         "--log-level=error")
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name + ".log").toFile());
@@ -120,8 +120,8 @@ public final class RealEtcdCluster implements AutoCloseable {
         return builder;
     }
 
-    private static String name(int place) {
-        return "etcd" + (place + 1);
+    private static String name(int index) {
+        return "etcd" + (index + 1);
     }
 
     private static String url(int port) {

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,14 +48,14 @@ class RecordedDataIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "three"})
-    void aClusterOfFormatOneOpensWholeAndServesTheV3Api(String recorded) throws Exception {
+    void opensFormatOneDataIntactAndServesV3(String recorded) throws Exception {
         unpack(recorded + ".zip");
         String tree = resource(recorded + ".json");
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
             for (MemberLayout member : cluster.layout().members()) {
-                assertWhole(member, tree);
+                assertIntact(member, tree);
                 try (Client client = v3(member)) {
                     client.getKVClient().put(bytes(member.name()), V3_VALUE).get(30, SECONDS);
                 }
@@ -65,16 +65,16 @@ class RecordedDataIT {
             }
             cluster.stop();
             cluster.start();
-            cluster.awaitReady(PATIENCE);
+            cluster.awaitReady(TIMEOUT);
             for (MemberLayout member : cluster.layout().members()) {
-                assertWhole(member, tree);
-                assertV3Whole(member, cluster.layout().members());
+                assertIntact(member, tree);
+                assertV3Intact(member, cluster.layout().members());
             }
         }
     }
 
-    private static void assertV3Whole(MemberLayout asked, List<MemberLayout> written) throws Exception {
-        try (Client client = v3(asked)) {
+    private static void assertV3Intact(MemberLayout queried, List<MemberLayout> written) throws Exception {
+        try (Client client = v3(queried)) {
             for (MemberLayout member : written) {
                 assertThat(client.getKVClient()
                                 .get(bytes(member.name()))
@@ -108,7 +108,7 @@ class RecordedDataIT {
         }
     }
 
-    private static void assertWhole(MemberLayout member, String tree) throws Exception {
+    private static void assertIntact(MemberLayout member, String tree) throws Exception {
         try (V2Client client = new V2Client(List.of(member.endpoint()), ROOT)) {
             assertThat(get(client, "/")).isEqualTo(tree);
             assertThat(get(client, "/app/_hidden")).contains("\"value\":\"unseen\"");

@@ -39,7 +39,7 @@ public final class StartedMembers implements AutoCloseable {
             ports.put("etcd" + (i + 1), new MemberPorts(free.get(2 * i), free.get(2 * i + 1)));
         }
         Files.createDirectories(folder);
-        StartedMembers members = new StartedMembers(ClusterLayout.of(folder, ClusterRecord.founding(ports)));
+        StartedMembers members = new StartedMembers(ClusterLayout.of(folder, ClusterRecord.bootstrap(ports)));
         for (MemberLayout member : members.layout.members()) {
             members.commands.add(command(program, members.layout, member));
         }

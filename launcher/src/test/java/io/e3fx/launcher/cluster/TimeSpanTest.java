@@ -23,20 +23,20 @@ class TimeSpanTest {
         "1h2m3s4ms,PT1H2M3.004S",
         "0s,PT0S"
     })
-    void aTimeIsReadAndWrittenSuchThatItIsReadAgain(String text, Duration time) {
+    void durationsRoundTrip(String text, Duration time) {
         assertThat(TimeSpan.parse(text)).isEqualTo(time);
         assertThat(TimeSpan.parse(TimeSpan.format(time))).isEqualTo(time);
     }
 
     @ParameterizedTest
     @CsvSource({"PT1M,1m", "PT1M30S,1m30s", "PT0S,0s", "PT0.25S,250ms", "PT26H,26h"})
-    void aTimeIsWrittenShort(Duration time, String text) {
+    void formatsDurationsCompactly(Duration time, String text) {
         assertThat(TimeSpan.format(time)).isEqualTo(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "60", "s", "-5s", "5 s", "9999999h", "PT1M"})
-    void whatIsNoTimeIsRefused(String text) {
+    void rejectsInvalidDurations(String text) {
         assertThatThrownBy(() -> TimeSpan.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("invalid duration '" + text + "': use a form such as 200ms, 60s, 5m, 1h or 1m30s");

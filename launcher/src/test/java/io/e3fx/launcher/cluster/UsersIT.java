@@ -34,7 +34,7 @@ class UsersIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
-    void userOfOneMemberIsKnownToAllAndPasswordsAreInNoFile() throws Exception {
+    void replicatesUsersAndWritesNoPlaintextPasswords() throws Exception {
         try (MemberProcesses members = MemberProcesses.start(folder, 3, "--snapshot-count=20", "--log-level=debug")) {
             List<URI> urls = members.clientUrls();
             put(urls.get(0), "/v2/auth/users/root", user(ROOT, ""), "");
@@ -120,8 +120,8 @@ class UsersIT {
         HttpRequest request =
                 request(url, path, who).PUT(BodyPublishers.ofString(body)).build();
         assertThat(http.send(request, BodyHandlers.ofString()))
-                .satisfies(answer ->
-                        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201));
+                .satisfies(response ->
+                        assertThat(response.statusCode()).as(response.body()).isBetween(200, 201));
     }
 
     private static HttpRequest.Builder request(URI url, String path, String who) {

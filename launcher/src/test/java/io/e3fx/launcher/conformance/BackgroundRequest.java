@@ -26,11 +26,11 @@ final class BackgroundRequest implements AutoCloseable {
     private final CompletableFuture<Void> firstLine = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    BackgroundRequest(URI base, Recording.Call call, Names names) {
+    BackgroundRequest(URI base, Recording.Call call, Placeholders names) {
         Thread.startVirtualThread(() -> read(base, call, names));
     }
 
-    private void read(URI base, Recording.Call call, Names names) {
+    private void read(URI base, Recording.Call call, Placeholders names) {
         try {
             WireClient connected = WireClient.send(base, call, names, TIMEOUT);
             client.complete(connected);
@@ -68,7 +68,7 @@ final class BackgroundRequest implements AutoCloseable {
      * @param count the number of lines to wait for, followed by a short wait for extra ones; 0 waits for the whole
      *     timeout, and empty waits for the end of the response
      */
-    PlayedAnswer collect(OptionalInt count, Duration timeout) throws InterruptedException {
+    PlayedResponse collect(OptionalInt count, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         List<String> collected = new ArrayList<>();
         while (System.nanoTime() < end && !isOver()) {
@@ -82,10 +82,10 @@ final class BackgroundRequest implements AutoCloseable {
             }
         }
         if (ended.isCompletedExceptionally()) {
-            return new PlayedAnswer.None(String.valueOf(ended.exceptionNow()));
+            return new PlayedResponse.None(String.valueOf(ended.exceptionNow()));
         }
         Head head = client.isDone() ? client.resultNow().head() : new Head(0, List.of());
-        return new PlayedAnswer.Lines(head, collected, isOver());
+        return new PlayedResponse.Lines(head, collected, isOver());
     }
 
     private boolean isOver() {

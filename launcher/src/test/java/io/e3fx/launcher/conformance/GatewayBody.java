@@ -33,7 +33,7 @@ final class GatewayBody {
     }
 
     /** Encodes a recorded request body. A list stands for several consecutive messages. */
-    static String written(JsonValue recorded, String call, Names names) {
+    static String written(JsonValue recorded, String call, Placeholders names) {
         GatewayBody body = new GatewayBody(text -> base64(names.expand(text)), names::expand, call);
         List<JsonValue> messages =
                 recorded instanceof JsonValue.Elements(var list) ? repeated(list) : List.of(recorded);

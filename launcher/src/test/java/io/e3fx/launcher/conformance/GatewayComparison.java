@@ -11,11 +11,11 @@ import java.util.SequencedMap;
 
 /** Compares a response of the v3 JSON gateway with its recording. Confined to one thread. */
 final class GatewayComparison {
-    private final Names names;
+    private final Placeholders names;
     private final boolean isPartial;
     private final List<String> differences = new ArrayList<>();
 
-    private GatewayComparison(Names names, boolean isPartial) {
+    private GatewayComparison(Placeholders names, boolean isPartial) {
         this.names = names;
         this.isPartial = isPartial;
     }
@@ -26,16 +26,16 @@ final class GatewayComparison {
      * @param step the recorded step, including the expected response
      * @param call the request path below {@code /v3/}; empty for other paths
      */
-    static List<String> differences(JsonValue step, String call, PlayedAnswer answer, Names names) {
+    static List<String> differences(JsonValue step, String call, PlayedResponse response, Placeholders names) {
         JsonValue expect = step.field("expect").orElse(new JsonValue.Fields(new LinkedHashMap<>()));
         GatewayComparison comparison = new GatewayComparison(names, expect.is("partial"));
-        switch (answer) {
-            case PlayedAnswer.None(String reason) -> comparison.add("no answer: " + reason);
-            case PlayedAnswer.Whole whole -> {
+        switch (response) {
+            case PlayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
+            case PlayedResponse.Whole whole -> {
                 comparison.head(expect, whole.head());
                 comparison.body(expect, whole.text(), call);
             }
-            case PlayedAnswer.Lines lines -> {
+            case PlayedResponse.Lines lines -> {
                 comparison.head(expect, lines.head());
                 comparison.messages(step, expect, lines, call);
             }
@@ -66,7 +66,7 @@ final class GatewayComparison {
     /** An expected value of {@code null} means that the header must be absent. */
     private void header(String name, String expected, Head head) {
         String got = head.value(name);
-        if (!(expected.equals("null") ? got.isEmpty() : names.fits(expected, got))) {
+        if (!(expected.equals("null") ? got.isEmpty() : names.matches(expected, got))) {
             add("header " + name + ": expected " + expected + ", got " + got);
         }
     }
@@ -79,8 +79,8 @@ final class GatewayComparison {
                                 got -> value("body", expected, got), () -> add("body: not a JSON object: " + text)));
     }
 
-    private void messages(JsonValue step, JsonValue expect, PlayedAnswer.Lines answer, String call) {
-        List<JsonValue> got = answer.lines().stream()
+    private void messages(JsonValue step, JsonValue expect, PlayedResponse.Lines response, String call) {
+        List<JsonValue> got = response.lines().stream()
                 .map(line -> GatewayBody.read(line, call).orElse(new JsonValue.Text(line)))
                 .toList();
         if (expect.field("messages").isPresent()) {
@@ -89,8 +89,8 @@ final class GatewayComparison {
                     expect.field("messages").get(),
                     new JsonValue.Elements(step.is("merge") ? merged(got) : got));
         }
-        if (expect.field("closed").isPresent() && expect.is("closed") != answer.closed()) {
-            add(answer.closed() ? "the answer ended" : "the answer did not end");
+        if (expect.field("closed").isPresent() && expect.is("closed") != response.closed()) {
+            add(response.closed() ? "the answer ended" : "the answer did not end");
         }
     }
 
@@ -113,13 +113,13 @@ final class GatewayComparison {
             elements(where, wanted, elements);
         } else if (name.equals("header") && expected instanceof JsonValue.Text(var revision)) {
             header(where, revision, got);
-        } else if (!fits(expected, got)) {
+        } else if (!matches(expected, got)) {
             String text = expected instanceof JsonValue.Text(var t) ? names.expand(t) : expected.compact();
             add(where + ": expected " + text + ", got " + got.compact());
         }
     }
 
-    private boolean fits(JsonValue expected, JsonValue got) {
+    private boolean matches(JsonValue expected, JsonValue got) {
         if (!(expected instanceof JsonValue.Text(var pattern))) {
             return expected.equals(got);
         }
@@ -127,9 +127,9 @@ final class GatewayComparison {
             case JsonValue.Text(var text)
             when pattern.startsWith("<ttl:") ->
                 // e3fx may respond within the first second, so the TTL can be one higher.
-                names.fitsNumber(pattern, text) || names.fitsNumber(pattern, "" + (Long.parseLong(text) - 1));
-            case JsonValue.Text(var text) -> names.fits(pattern, text);
-            case JsonValue.Number(var digits) -> pattern.startsWith("<") && names.fits(pattern, digits);
+                names.matchesNumber(pattern, text) || names.matchesNumber(pattern, "" + (Long.parseLong(text) - 1));
+            case JsonValue.Text(var text) -> names.matches(pattern, text);
+            case JsonValue.Number(var digits) -> pattern.startsWith("<") && names.matches(pattern, digits);
             case JsonValue.Word _, JsonValue.Fields _, JsonValue.Elements _ -> pattern.equals("<any>");
         };
     }
@@ -194,7 +194,7 @@ final class GatewayComparison {
         boolean isRight = got.text("cluster_id", "").equals(names.expand("<cid>"))
                 && got.text("member_id", "").equals(names.expand("<asked.id>"))
                 && got.text("raft_term", "").matches("[1-9][0-9]*")
-                && names.fits(revision, got.text("revision", "0"));
+                && names.matches(revision, got.text("revision", "0"));
         if (!isRight) {
             add(where + ": expected " + expected + ", got " + got.compact());
         }

@@ -22,10 +22,10 @@ class GatewayComparisonTest {
             "kvs":[{"key":"Y2FzZS9h","value":"/w==","lease":"59"}]}\
             """;
 
-    private final Names names = new Names("case", Map.of("cid", "7", "asked.id", "8"), 1);
+    private final Placeholders names = new Placeholders("case", Map.of("cid", "7", "asked.id", "8"), 1);
 
     @Test
-    void theRecordedAnswerHasNoDifference() {
+    void acceptsRecordedResponse() {
         assertThat(differences(200, RIGHT)).isEmpty();
     }
 
@@ -45,7 +45,7 @@ class GatewayComparisonTest {
                 "[{                   | [{},{                       | body.kvs: expected 1 elements",
                 "}]}                  | }]                          | body: not a JSON object",
             })
-    void anyDifferenceIsFound(String right, String wrong, String difference) {
+    void detectsEveryDifference(String right, String wrong, String difference) {
         assertThat(RIGHT).contains(right);
         assertThat(differences(200, RIGHT.replace(right, wrong)))
                 .singleElement()
@@ -54,14 +54,14 @@ class GatewayComparisonTest {
     }
 
     @Test
-    void theStatusCounts() {
+    void detectsDifferentStatus() {
         assertThat(differences(201, RIGHT)).containsExactly("status: expected 200, got 201");
     }
 
     private List<String> differences(int status, String body) {
         names.startAt(4);
         Head head = new Head(status, List.of(new Header("Content-Type", "application/json")));
-        PlayedAnswer answer = new PlayedAnswer.Whole(head, body.getBytes(UTF_8));
-        return GatewayComparison.differences(STEP, "kv/range", answer, names);
+        PlayedResponse response = new PlayedResponse.Whole(head, body.getBytes(UTF_8));
+        return GatewayComparison.differences(STEP, "kv/range", response, names);
     }
 }

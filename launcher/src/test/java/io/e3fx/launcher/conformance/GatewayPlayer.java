@@ -31,7 +31,7 @@ final class GatewayPlayer {
     private final Map<String, String> cluster = new HashMap<>();
     private final Map<String, Stream> streams = new HashMap<>();
     private final Set<String> leases = new LinkedHashSet<>();
-    private Names names;
+    private Placeholders names;
 
     /** A call whose responses are read in the background. */
     private record Stream(String call, URI member, BackgroundRequest background) {}
@@ -40,10 +40,10 @@ final class GatewayPlayer {
     GatewayPlayer(List<URI> members, double slow) {
         this.members = members;
         this.slow = slow;
-        this.names = new Names("", cluster, slow);
-        JsonValue header = ask("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
+        this.names = new Placeholders("", cluster, slow);
+        JsonValue header = query("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
         cluster.put("cid", header.text("cluster_id", ""));
-        for (JsonValue member : ask("cluster/member/list", "{}").list("members")) {
+        for (JsonValue member : query("cluster/member/list", "{}").list("members")) {
             String client = ((JsonValue.Text) member.list("clientURLs").getFirst()).value();
             String name = "m" + members.indexOf(URI.create(client));
             ids.put(URI.create(client), member.text("ID", ""));
@@ -58,7 +58,7 @@ final class GatewayPlayer {
     /** Replays a recording and returns a description of each difference. An empty list means success. */
     List<String> play(JsonValue recording) throws InterruptedException {
         String name = recording.text("name", "");
-        names = new Names(recording.text("prefix", name), cluster, slow);
+        names = new Placeholders(recording.text("prefix", name), cluster, slow);
         CRC32 number = new CRC32();
         number.update(name.getBytes(UTF_8));
         for (int lease = 1; lease < 10; lease++) {
@@ -98,23 +98,23 @@ final class GatewayPlayer {
             streams.put(step.text("id", ""), new Stream(step.text("call", ""), member, background));
             background.awaitLine(slower(seconds(step.text("quiet", "3"))));
         } else {
-            return answerUntilItFits(step);
+            return retryUntilMatch(step);
         }
         return List.of();
     }
 
-    private List<String> answerUntilItFits(JsonValue step) throws InterruptedException {
+    private List<String> retryUntilMatch(JsonValue step) throws InterruptedException {
         long end = System.nanoTime() + slower(seconds(step.text("retry", "0"))).toNanos();
         while (true) {
             Optional<Stream> stream = Optional.ofNullable(streams.get(step.text("await", "")));
             String call = stream.map(Stream::call).orElse(step.text("call", ""));
             URI member = stream.map(Stream::member).orElseGet(() -> member(step));
             names.save("asked.id", ids.get(member));
-            PlayedAnswer answer =
+            PlayedResponse response =
                     stream.isPresent() ? collect(step, stream.get().background()) : send(member, step);
-            save(step, answer);
+            save(step, response);
             List<String> problems = step.field("expect").isPresent()
-                    ? GatewayComparison.differences(step, call, answer, names)
+                    ? GatewayComparison.differences(step, call, response, names)
                     : List.of();
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
@@ -123,7 +123,7 @@ final class GatewayPlayer {
         }
     }
 
-    private PlayedAnswer collect(JsonValue step, BackgroundRequest background) throws InterruptedException {
+    private PlayedResponse collect(JsonValue step, BackgroundRequest background) throws InterruptedException {
         String count = step.text("count", "");
         Duration timeout = seconds(step.text("timeout", "5"));
         return background.collect(
@@ -141,18 +141,18 @@ final class GatewayPlayer {
     }
 
     private boolean leads(URI member) {
-        return ask("maintenance/status", "{}").text("leader", "").equals(ids.get(member));
+        return query("maintenance/status", "{}").text("leader", "").equals(ids.get(member));
     }
 
-    private PlayedAnswer send(JsonValue step) {
+    private PlayedResponse send(JsonValue step) {
         return send(member(step), step);
     }
 
-    private PlayedAnswer send(URI member, JsonValue step) {
+    private PlayedResponse send(URI member, JsonValue step) {
         try (WireClient client = WireClient.send(member, call(step), names, slower(TIMEOUT))) {
-            return new PlayedAnswer.Whole(client.head(), client.body());
+            return new PlayedResponse.Whole(client.head(), client.body());
         } catch (IOException | RuntimeException e) {
-            return new PlayedAnswer.None(String.valueOf(e));
+            return new PlayedResponse.None(String.valueOf(e));
         }
     }
 
@@ -176,12 +176,12 @@ final class GatewayPlayer {
                 headers);
     }
 
-    private void save(JsonValue step, PlayedAnswer answer) {
-        String text = switch (answer) {
-            case PlayedAnswer.Whole whole -> whole.text();
-            case PlayedAnswer.Lines lines
+    private void save(JsonValue step, PlayedResponse response) {
+        String text = switch (response) {
+            case PlayedResponse.Whole whole -> whole.text();
+            case PlayedResponse.Lines lines
             when !lines.lines().isEmpty() -> lines.lines().getFirst();
-            case PlayedAnswer.Lines _, PlayedAnswer.None _ -> "";
+            case PlayedResponse.Lines _, PlayedResponse.None _ -> "";
         };
         String call = step.text("call", "");
         Optional<JsonValue> body = GatewayBody.read(text, call);
@@ -198,31 +198,31 @@ final class GatewayPlayer {
     }
 
     private void rebase() {
-        JsonValue header = ask("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
+        JsonValue header = query("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
         names.startAt(Long.parseLong(header.text("revision", "0")));
     }
 
     /** Removes the leases and the keys of a recording. */
     private void clean() {
-        leases.forEach(lease -> ask("lease/revoke", "{\"ID\":\"" + lease + "\"}"));
+        leases.forEach(lease -> query("lease/revoke", "{\"ID\":\"" + lease + "\"}"));
         leases.clear();
         JsonValue keys =
                 JsonValue.parse("{\"key\":\"$K/\",\"range_end\":\"$K0\"}").orElseThrow();
-        ask("kv/deleterange", GatewayBody.written(keys, "kv/deleterange", names));
+        query("kv/deleterange", GatewayBody.written(keys, "kv/deleterange", names));
     }
 
     /** Sends a request, with root's token if the recording has saved one. */
-    private JsonValue ask(String call, String body) {
+    private JsonValue query(String call, String body) {
         Map<String, JsonValue> step = new LinkedHashMap<>();
         step.put("call", new JsonValue.Text(call));
         step.put("text", new JsonValue.Text(body));
         if (!names.expand("<root>").equals("<root>")) {
             step.put("token", new JsonValue.Text("<root>"));
         }
-        PlayedAnswer answer = send(new JsonValue.Fields(new LinkedHashMap<>(step)));
-        return answer instanceof PlayedAnswer.Whole whole
+        PlayedResponse response = send(new JsonValue.Fields(new LinkedHashMap<>(step)));
+        return response instanceof PlayedResponse.Whole whole
                 ? JsonValue.parse(whole.text()).orElse(new JsonValue.Text(whole.text()))
-                : new JsonValue.Text(String.valueOf(answer));
+                : new JsonValue.Text(String.valueOf(response));
     }
 
     private static Duration seconds(String number) {

@@ -46,7 +46,7 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
      *
      * @param background the name under which a later step awaits the response; empty if this step waits for it
      */
-    record Ask(Call call, Optional<String> background, JsonValue expect, Checks checks) implements Step {}
+    record Exchange(Call call, Optional<String> background, JsonValue expect, Checks checks) implements Step {}
 
     /**
      * An HTTP request.
@@ -138,7 +138,7 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
                 json.list("track").stream()
                         .map(name -> ((JsonValue.Text) name).value())
                         .toList());
-        return new Ask(call(json), text(json, "id"), expect, checks);
+        return new Exchange(call(json), text(json, "id"), expect, checks);
     }
 
     private static Call call(JsonValue json) {

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.conformance;
 
-import io.e3fx.launcher.conformance.Recording.Ask;
+import io.e3fx.launcher.conformance.Recording.Exchange;
 import io.e3fx.launcher.conformance.Recording.Await;
 import io.e3fx.launcher.conformance.Recording.Call;
 import io.e3fx.launcher.conformance.Recording.Checks;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /**
  * Replays recordings sequentially against a server that has no other writers. Confined to one thread.
  *
- * @see AnswerComparison
+ * @see ResponseComparison
  */
 final class RecordingPlayer {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -41,7 +41,7 @@ final class RecordingPlayer {
     private final double slow;
     private final Map<String, String> cluster = new LinkedHashMap<>();
     private final Map<String, BackgroundRequest> backgrounds = new HashMap<>();
-    private Names names;
+    private Placeholders names;
 
     /**
      * Discovers the members.
@@ -52,14 +52,14 @@ final class RecordingPlayer {
     RecordingPlayer(List<URI> bases, double slow) {
         this.bases = bases;
         this.slow = slow;
-        this.names = new Names("", cluster, slow);
-        lookAround();
+        this.names = new Placeholders("", cluster, slow);
+        discoverMembers();
     }
 
-    private void lookAround() {
-        PlayedAnswer answer = ask(bases.getFirst(), get("/v2/members"));
-        if (!(answer instanceof PlayedAnswer.Whole members)) {
-            throw new IllegalStateException("no members: " + answer);
+    private void discoverMembers() {
+        PlayedResponse response = exchange(bases.getFirst(), get("/v2/members"));
+        if (!(response instanceof PlayedResponse.Whole members)) {
+            throw new IllegalStateException("no members: " + response);
         }
         cluster.put("cid", members.head().value("X-Etcd-Cluster-Id"));
         List<JsonValue> list = JsonValue.parse(members.text()).orElseThrow().list("members");
@@ -82,7 +82,7 @@ final class RecordingPlayer {
 
     /** Replays a recording and returns a description of each difference. An empty list means success. */
     List<String> play(Recording recording) throws InterruptedException {
-        names = new Names(recording.name(), cluster, slow);
+        names = new Placeholders(recording.name(), cluster, slow);
         List<String> problems = new ArrayList<>();
         clean(recording);
         for (Step step : recording.before()) {
@@ -106,8 +106,8 @@ final class RecordingPlayer {
 
     private String describe(Step step) {
         return switch (step) {
-            case Ask ask when ask.call().raw().isPresent() -> "raw request";
-            case Ask ask -> ask.call().method() + " " + names.expand(ask.call().target());
+            case Exchange exchange when exchange.call().raw().isPresent() -> "raw request";
+            case Exchange exchange -> exchange.call().method() + " " + names.expand(exchange.call().target());
             case Await await -> "await " + await.background();
             case Sleep _ -> "sleep";
             case Rebase _ -> "rebase";
@@ -116,9 +116,9 @@ final class RecordingPlayer {
 
     private List<String> run(Step step) throws InterruptedException {
         return switch (step) {
-            case Ask ask
-            when ask.background().isPresent() -> begin(ask, ask.background().get());
-            case Ask ask -> askUntilItFits(ask);
+            case Exchange exchange
+            when exchange.background().isPresent() -> begin(exchange, exchange.background().get());
+            case Exchange exchange -> retryUntilMatch(exchange);
             case Await await -> collect(await);
             case Sleep(Duration time) -> {
                 Thread.sleep(time);
@@ -131,11 +131,11 @@ final class RecordingPlayer {
         };
     }
 
-    private List<String> begin(Ask ask, String name) throws InterruptedException {
-        BackgroundRequest background = new BackgroundRequest(base(ask.call()), ask.call(), names);
+    private List<String> begin(Exchange exchange, String name) throws InterruptedException {
+        BackgroundRequest background = new BackgroundRequest(base(exchange.call()), exchange.call(), names);
         backgrounds.put(name, background);
         boolean early = background.hasHeadWithin(slower(EARLY));
-        return early == ask.expect().text("early_headers", "true").equals("true")
+        return early == exchange.expect().text("early_headers", "true").equals("true")
                 ? List.of()
                 : List.of("expected the headers before any event, they did not come");
     }
@@ -144,21 +144,21 @@ final class RecordingPlayer {
         boolean waitsForNothing = await.count().equals(OptionalInt.of(0));
         Duration timeout = waitsForNothing ? await.timeout() : slower(await.timeout());
         BackgroundRequest background = backgrounds.get(await.background());
-        PlayedAnswer answer = background.collect(await.count(), timeout);
-        return AnswerComparison.differences(await.expect(), answer, List.of(), names);
+        PlayedResponse response = background.collect(await.count(), timeout);
+        return ResponseComparison.differences(await.expect(), response, List.of(), names);
     }
 
-    private List<String> askUntilItFits(Ask ask) throws InterruptedException {
-        URI base = base(ask.call());
-        Checks checks = ask.checks();
+    private List<String> retryUntilMatch(Exchange exchange) throws InterruptedException {
+        URI base = base(exchange.call());
+        Checks checks = exchange.checks();
         if (checks.repeat() > 1) {
-            repeat(base, ask.call(), checks.repeat() - 1);
+            repeat(base, exchange.call(), checks.repeat() - 1);
         }
         long end = System.nanoTime() + slower(checks.retry()).toNanos();
         while (true) {
-            PlayedAnswer answer = ask(base, ask.call());
-            save(checks.save(), answer);
-            List<String> problems = AnswerComparison.differences(ask.expect(), answer, checks.tracked(), names);
+            PlayedResponse response = exchange(base, exchange.call());
+            save(checks.save(), response);
+            List<String> problems = ResponseComparison.differences(exchange.expect(), response, checks.tracked(), names);
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
             }
@@ -172,7 +172,7 @@ final class RecordingPlayer {
         for (int i = 0; i < AT_ONCE; i++) {
             Thread.startVirtualThread(() -> {
                 while (left.getAndDecrement() > 0) {
-                    ask(base, call);
+                    exchange(base, call);
                 }
                 done.countDown();
             });
@@ -180,8 +180,8 @@ final class RecordingPlayer {
         done.await();
     }
 
-    private void save(Map<String, String> paths, PlayedAnswer answer) {
-        if (!(answer instanceof PlayedAnswer.Whole whole)) {
+    private void save(Map<String, String> paths, PlayedResponse response) {
+        if (!(response instanceof PlayedResponse.Whole whole)) {
             return;
         }
         paths.forEach((name, path) -> {
@@ -196,7 +196,7 @@ final class RecordingPlayer {
 
     private void rebase(Map<String, String> headers) {
         Call probe = new Call("0", Optional.empty(), "GET", "/v2/keys/?quorum=true", Optional.empty(), headers);
-        if (ask(bases.getFirst(), probe) instanceof PlayedAnswer.Whole whole) {
+        if (exchange(bases.getFirst(), probe) instanceof PlayedResponse.Whole whole) {
             String etcdIndex = whole.head().value("X-Etcd-Index");
             names.startAt(etcdIndex.isEmpty() ? 0 : Long.parseLong(etcdIndex));
         }
@@ -204,7 +204,7 @@ final class RecordingPlayer {
 
     private void clean(Recording recording) {
         String target = "/v2/keys/" + recording.name() + "?recursive=true&dir=true";
-        ask(bases.getFirst(), new Call("0", Optional.empty(), "DELETE", target, Optional.empty(), Map.of()));
+        exchange(bases.getFirst(), new Call("0", Optional.empty(), "DELETE", target, Optional.empty(), Map.of()));
     }
 
     private URI base(Call call) {
@@ -218,7 +218,7 @@ final class RecordingPlayer {
     }
 
     private boolean leads(URI base) {
-        return ask(base, get("/v2/stats/self")) instanceof PlayedAnswer.Whole stats
+        return exchange(base, get("/v2/stats/self")) instanceof PlayedResponse.Whole stats
                 && stats.text().contains("\"StateLeader\"");
     }
 
@@ -226,11 +226,11 @@ final class RecordingPlayer {
         return new Call("0", Optional.empty(), "GET", target, Optional.empty(), Map.of());
     }
 
-    private PlayedAnswer ask(URI base, Call call) {
+    private PlayedResponse exchange(URI base, Call call) {
         try (WireClient client = WireClient.send(base, call, names, slower(TIMEOUT))) {
-            return new PlayedAnswer.Whole(client.head(), client.body());
+            return new PlayedResponse.Whole(client.head(), client.body());
         } catch (IOException | RuntimeException e) {
-            return new PlayedAnswer.None(String.valueOf(e));
+            return new PlayedResponse.None(String.valueOf(e));
         }
     }
 

@@ -226,18 +226,18 @@ final class RecordingPlayerTest {
     }
 
     @Test
-    void aRightAnswerHasNoProblem() throws Exception {
+    void acceptsCorrectResponses() throws Exception {
         assertThat(play("", reply -> reply)).isEmpty();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void anyDifferenceIsFound(String what, String line, UnaryOperator<Reply> mutation, String found) throws Exception {
+    void detectsEveryDifference(String what, String line, UnaryOperator<Reply> mutation, String found) throws Exception {
         assertThat(play(line, mutation)).anyMatch(problem -> problem.contains(found));
     }
 
     @Test
-    void headersThatWaitForTheFirstEventAreFound() throws Exception {
+    void detectsHeadersDelayedUntilFirstEvent() throws Exception {
         Recording late = Recording.of(JsonValue.parse("""
                                         {"name": "case", "steps": [
                                          {"method": "GET", "path": "/silent", "id": "w", "expect": {"early_headers": true}}]}
@@ -266,8 +266,8 @@ final class RecordingPlayerTest {
 
     private static FakeMember member(AtomicReference<URI> self, String mutated, UnaryOperator<Reply> mutation)
             throws IOException {
-        return new FakeMember((asked, out) -> {
-            String line = asked.line().replace(" HTTP/1.1", "");
+        return new FakeMember((request, out) -> {
+            String line = request.line().replace(" HTTP/1.1", "");
             if (line.equals("GET /silent")) {
                 return;
             }

@@ -33,23 +33,23 @@ class RecordingsIT {
     private static final double SLOW = 1.5;
 
     private final List<Recording> recordings = Recording.all();
-    private final List<Way> ways = new ArrayList<>();
+    private final List<Route> routes = new ArrayList<>();
     private final List<MemberProcesses> clusters = new ArrayList<>();
 
     @TempDir
     private static Path folder;
 
     /** The endpoints through which recordings are replayed, and the differences found for each recording. */
-    private record Way(String name, List<URI> bases, Map<String, CompletableFuture<List<String>>> problems) {}
+    private record Route(String name, List<URI> bases, Map<String, CompletableFuture<List<String>>> problems) {}
 
     @BeforeAll
     void startMembersAndPlay() throws Exception {
         Predicate<Recording> needsCluster = recording -> recording.tags().contains("cluster");
         List<URI> three = start(3).leaderFirst();
-        Way follower = add("three through a follower", three.reversed(), _ -> true);
-        Way leader = add("three through the leader", three, needsCluster);
+        Route follower = add("three through a follower", three.reversed(), _ -> true);
+        Route leader = add("three through the leader", three, needsCluster);
         Thread.startVirtualThread(() -> List.of(follower, leader).forEach(this::playAll));
-        Way single = add("one member", start(1).clientUrls(), needsCluster.negate());
+        Route single = add("one member", start(1).clientUrls(), needsCluster.negate());
         Thread.startVirtualThread(() -> playAll(single));
     }
 
@@ -58,27 +58,27 @@ class RecordingsIT {
         return clusters.getLast();
     }
 
-    private Way add(String name, List<URI> bases, Predicate<Recording> selected) {
-        Way way = new Way(name, bases, new LinkedHashMap<>());
-        ways.add(way);
+    private Route add(String name, List<URI> bases, Predicate<Recording> selected) {
+        Route route = new Route(name, bases, new LinkedHashMap<>());
+        routes.add(route);
         for (Recording recording : recordings) {
             if (selected.test(recording)) {
-                way.problems().put(recording.name(), new CompletableFuture<>());
+                route.problems().put(recording.name(), new CompletableFuture<>());
             }
         }
-        return way;
+        return route;
     }
 
-    private void playAll(Way way) {
+    private void playAll(Route route) {
         try {
-            RecordingPlayer player = new RecordingPlayer(way.bases(), SLOW);
+            RecordingPlayer player = new RecordingPlayer(route.bases(), SLOW);
             for (Recording recording : recordings) {
-                if (way.problems().containsKey(recording.name())) {
-                    way.problems().get(recording.name()).complete(player.play(recording));
+                if (route.problems().containsKey(recording.name())) {
+                    route.problems().get(recording.name()).complete(player.play(recording));
                 }
             }
         } catch (InterruptedException | RuntimeException e) {
-            way.problems().values().forEach(found -> found.completeExceptionally(e));
+            route.problems().values().forEach(found -> found.completeExceptionally(e));
         }
     }
 
@@ -88,18 +88,18 @@ class RecordingsIT {
     }
 
     @TestFactory
-    Stream<DynamicContainer> theAnswersAreAsRecorded() {
-        return ways.stream()
-                .map(way -> DynamicContainer.dynamicContainer(
-                        way.name(),
-                        way.problems().entrySet().stream()
+    Stream<DynamicContainer> responsesMatchRecordings() {
+        return routes.stream()
+                .map(route -> DynamicContainer.dynamicContainer(
+                        route.name(),
+                        route.problems().entrySet().stream()
                                 .map(played -> DynamicTest.dynamicTest(
-                                        played.getKey(), () -> assertNoProblem(way, played.getKey())))));
+                                        played.getKey(), () -> assertNoProblem(route, played.getKey())))));
     }
 
-    private static void assertNoProblem(Way way, String recording) {
-        assertThat(way.problems().get(recording).join())
-                .as(recording + ", " + way.name())
+    private static void assertNoProblem(Route route, String recording) {
+        assertThat(route.problems().get(recording).join())
+                .as(recording + ", " + route.name())
                 .isEmpty();
     }
 }

@@ -62,7 +62,7 @@ final class WireClient implements AutoCloseable {
     }
 
     /** Connects, sends the request, and reads the response's status and headers. */
-    static WireClient send(URI base, Recording.Call call, Names names, Duration timeout) throws IOException {
+    static WireClient send(URI base, Recording.Call call, Placeholders names, Duration timeout) throws IOException {
         String request = call.raw().map(names::expand).orElseGet(() -> request(base, call, names));
         WireClient client = new WireClient(base, timeout, request.startsWith("HEAD "));
         try {
@@ -80,7 +80,7 @@ final class WireClient implements AutoCloseable {
         return "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8));
     }
 
-    private static String request(URI base, Recording.Call call, Names names) {
+    private static String request(URI base, Recording.Call call, Placeholders names) {
         StringBuilder request = new StringBuilder();
         request.append(call.method()).append(' ').append(names.expand(call.target()));
         request.append(" HTTP/1.1\r\n");

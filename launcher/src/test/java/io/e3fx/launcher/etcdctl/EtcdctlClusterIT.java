@@ -32,7 +32,7 @@ class EtcdctlClusterIT {
     private Path folder;
 
     @Test
-    void everyStepIsTheSameWhileMembersComeAndGo() throws Exception {
+    void matchesEtcdctlDuringMembershipChanges() throws Exception {
         assumeThat(Programs.isEtcdctlInstalled())
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();
@@ -69,7 +69,7 @@ class EtcdctlClusterIT {
         try (Server server = start.call()) {
             ScriptPlayer real = new ScriptPlayer(Programs.v2(Programs::etcdctl), server);
             ScriptPlayer other = new ScriptPlayer(Programs.v2(Programs::ours), server);
-            server.awaitChangesAreTaken();
+            server.awaitChangesAccepted();
             play(scripts.get(0), real, etcdctl, other, ours);
             server.kill("2");
             server.awaitLeader(true);

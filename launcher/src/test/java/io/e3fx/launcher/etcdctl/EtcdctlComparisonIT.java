@@ -31,7 +31,7 @@ class EtcdctlComparisonIT {
     private Path folder;
 
     @Test
-    void everyStepOfEveryScriptIsTheSame() throws Exception {
+    void matchesEtcdctlOnEveryScript() throws Exception {
         assumeThat(Programs.isEtcdctlInstalled())
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();

@@ -33,7 +33,7 @@ class EtcdctlV3ComparisonIT {
     private Path folder;
 
     @Test
-    void everyStepIsTheSame() throws Exception {
+    void matchesEtcdctlOnEveryStep() throws Exception {
         assumeThat(Programs.isEtcdctlInstalled())
                 .as("etcdctl is not installed; Debian has it in etcd-client")
                 .isTrue();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 record ProgramOutcome(int status, String out, String err) {
 
     /** The placeholder for a command that is still running in the background. */
-    static final ProgramOutcome BEGUN = new ProgramOutcome(0, "", "");
+    static final ProgramOutcome STARTED = new ProgramOutcome(0, "", "");
 
     /** Returns a copy in which server-specific values are replaced by their variable names. */
     ProgramOutcome named(Map<String, String> names) {

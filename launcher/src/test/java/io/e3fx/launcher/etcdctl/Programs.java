@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs the real etcdctl in a separate process, and {@code e3fx ctl} in this one. */
 final class Programs {
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private Programs() {}
 
@@ -86,7 +86,7 @@ final class Programs {
 
             @Override
             public ProgramOutcome await() throws Exception {
-                if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
                     throw new AssertionError("etcdctl does not end: " + words);
                 }
@@ -120,7 +120,7 @@ final class Programs {
 
             @Override
             public ProgramOutcome await() throws Exception {
-                int ended = status.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                int ended = status.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 return new ProgramOutcome(ended, out(), err.toString(StandardCharsets.UTF_8));
             }
         };

@@ -55,7 +55,7 @@ public final class Relay implements AutoCloseable {
         // Connections are accepted in order, so this one comes after all earlier ones.
         try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port())) {
             ClusterFixture.await(
-                    "the relay accepts", ClusterFixture.PATIENCE, () -> clientPorts.contains(probe.getLocalPort()));
+                    "the relay accepts", ClusterFixture.TIMEOUT, () -> clientPorts.contains(probe.getLocalPort()));
         }
         hasWatch = new AtomicBoolean();
     }
@@ -77,7 +77,7 @@ public final class Relay implements AutoCloseable {
         while (!front.isClosed()) {
             try {
                 Socket client = front.accept();
-                AtomicBoolean begun = hasWatch;
+                AtomicBoolean started = hasWatch;
                 clientPorts.add(client.getPort());
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
                 open.add(client);
@@ -89,7 +89,7 @@ public final class Relay implements AutoCloseable {
                         .start(() -> copy(server, client, response -> {
                             responseBytes.addAndGet(response.length());
                             if (isWatch.getAndSet(false)) {
-                                begun.set(true);
+                                started.set(true);
                             }
                         }));
             } catch (IOException e) {

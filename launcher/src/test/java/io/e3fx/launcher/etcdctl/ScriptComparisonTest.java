@@ -29,7 +29,7 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void anotherOutputIsReportedWithItsLine() {
+    void reportsDifferentOutputWithLineNumber() {
         assertThat(differences(Program.ETCDCTL, new ProgramOutcome(0, "One\n", ""), SECOND))
                 .singleElement()
                 .asString()
@@ -44,13 +44,13 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void aMissingEndOfLineIsADifference() {
+    void detectsMissingNewline() {
         assertThat(differences(Program.OURS, new ProgramOutcome(0, "one", ""), SECOND))
                 .hasSize(1);
     }
 
     @Test
-    void anotherStatusIsReported() {
+    void reportsDifferentStatus() {
         assertThat(differences(Program.OURS, FIRST, new ProgramOutcome(4, SECOND.out(), "")))
                 .singleElement()
                 .asString()
@@ -58,7 +58,7 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void anotherErrorIsReported() {
+    void reportsDifferentError() {
         assertThat(differences(Program.OURS, new ProgramOutcome(0, "one\n", "Error:  x\n"), SECOND))
                 .singleElement()
                 .asString()
@@ -66,25 +66,25 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void adviceIsNoDifference() {
+    void ignoresHints() {
         assertThat(differences(Program.OURS, new ProgramOutcome(0, "one\n", "Try: x --help\n"), SECOND))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"90", "110"})
-    void theTimeThatIsLeftMayDifferALittle(String ttl) {
+    void toleratesSmallTtlDifference(String ttl) {
         assertThat(differences(Program.OURS, FIRST, ttl(ttl))).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"89", "111", "0"})
-    void butNotMuch(String ttl) {
+    void reportsLargeTtlDifference(String ttl) {
         assertThat(differences(Program.OURS, FIRST, ttl(ttl))).hasSize(1);
     }
 
     @Test
-    void ofUsageOnlyTheStatusCountsAndThatSomethingWasSaid() {
+    void usageRequiresOnlySameStatusAndSomeOutput() {
         Script script = Script.parse("usage.txt", "etcdctl ls --nosuch # usage");
         List<ProgramOutcome> etcdctl = List.of(new ProgramOutcome(1, "Incorrect Usage: x\n", "x\n"));
 
@@ -99,7 +99,7 @@ class ScriptComparisonTest {
     }
 
     @Test
-    void scriptsAreReadAsAPersonTypesThem() {
+    void parsesShellLikeSyntax() {
         Script script = Script.parse("all.txt", """
                         # comment
                         A=1 B= etcdctl set '/a b' '' & # error

@@ -70,7 +70,7 @@ final class ScriptPlayer {
                 Running running = background.orElseThrow();
                 ClusterFixture.await(
                         interrupt.lines() + " lines, not " + running.out(),
-                        ClusterFixture.PATIENCE,
+                        ClusterFixture.TIMEOUT,
                         () -> running.out().lines().count() >= interrupt.lines());
                 running.interrupt();
                 yield end(interrupt.lines());
@@ -96,10 +96,10 @@ final class ScriptPlayer {
         }
         background = Optional.of(running);
         if (run.words().contains("keep-alive") || run.text().contains("--rev=")) {
-            return ProgramOutcome.BEGUN;
+            return ProgramOutcome.STARTED;
         }
-        ClusterFixture.await("the watch has begun", ClusterFixture.PATIENCE, server::hasWatch);
-        return ProgramOutcome.BEGUN;
+        ClusterFixture.await("the watch has begun", ClusterFixture.TIMEOUT, server::hasWatch);
+        return ProgramOutcome.STARTED;
     }
 
     private ProgramOutcome end(int lines) throws Exception {

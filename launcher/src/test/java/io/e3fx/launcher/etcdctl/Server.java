@@ -137,7 +137,7 @@ final class Server implements AutoCloseable {
 
     /** Waits until all running members agree on the member list, and records the ID of any added member. */
     void settle() throws Exception {
-        ClusterFixture.await("the same members everywhere", ClusterFixture.PATIENCE, this::isSettled);
+        ClusterFixture.await("the same members everywhere", ClusterFixture.TIMEOUT, this::isSettled);
     }
 
     /** Records the ID of a granted lease, if the output contains one. */
@@ -179,7 +179,7 @@ final class Server implements AutoCloseable {
         for (V2Client member : membersUp()) {
             ClusterFixture.await(
                     isThere ? "a leader" : "no leader",
-                    ClusterFixture.PATIENCE,
+                    ClusterFixture.TIMEOUT,
                     () -> member.leader().value().isPresent() == isThere);
         }
     }
@@ -206,11 +206,11 @@ final class Server implements AutoCloseable {
     }
 
     /** Waits until a member can be added, which requires that all members have been connected for 5 s. */
-    void awaitChangesAreTaken() throws Exception {
-        ClusterFixture.await("changes of members are taken", ClusterFixture.PATIENCE, this::isChangeTaken);
+    void awaitChangesAccepted() throws Exception {
+        ClusterFixture.await("changes of members are taken", ClusterFixture.TIMEOUT, this::isChangeAccepted);
     }
 
-    private boolean isChangeTaken() throws InterruptedException {
+    private boolean isChangeAccepted() throws InterruptedException {
         try {
             List<URI> spare = List.of(URI.create("http://127.0.0.1:9"));
             String added = client.membership().add(spare).value().id();
@@ -237,7 +237,7 @@ final class Server implements AutoCloseable {
 
     private static Server ready(Server server) throws Exception {
         try {
-            ClusterFixture.await(server + " is ready", ClusterFixture.PATIENCE, server::isReady);
+            ClusterFixture.await(server + " is ready", ClusterFixture.TIMEOUT, server::isReady);
             return server;
         } catch (Exception | AssertionError e) {
             server.close();

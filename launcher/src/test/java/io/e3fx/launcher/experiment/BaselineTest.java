@@ -23,24 +23,24 @@ class BaselineTest {
     void aHealthyClusterAllowsEveryExperiment() {
         assertThat(Experiment.values())
                 .allSatisfy(experiment ->
-                        assertThat(healthy(NAMES).obstacle(experiment)).isEmpty());
+                        assertThat(healthy(NAMES).blocker(experiment)).isEmpty());
     }
 
     @Test
-    void aMemberThatIsSilentOrFollowsAnotherLeaderIsUnhealthy() {
+    void memberIsUnhealthyIfUnresponsiveOrFollowingAnotherLeader() {
         Baseline silent = new Baseline(NAMES, healthy(List.of("a", "b")).statuses());
-        Baseline astray = with(status("c", "b", 10, NAMES, List.of()));
+        Baseline withOtherLeader = with(status("c", "b", 10, NAMES, List.of()));
 
-        assertThat(silent.obstacle(Experiment.KILL_LEADER)).contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
-        assertThat(astray.obstacle(Experiment.KILL_LEADER)).contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
-        assertThat(with(status("c", "c", 10, NAMES, List.of())).obstacle(Experiment.KILL_LEADER))
+        assertThat(silent.blocker(Experiment.KILL_LEADER)).contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
+        assertThat(withOtherLeader.blocker(Experiment.KILL_LEADER)).contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
+        assertThat(with(status("c", "c", 10, NAMES, List.of())).blocker(Experiment.KILL_LEADER))
                 .contains(new Rejected(Reason.UNHEALTHY, NAMES));
     }
 
     @Test
     void aVoterThatTheLauncherDoesNotManageIsRejected() {
         assertThat(with(status("a", "a", 10, List.of("a", "b", "c", "d"), List.of()))
-                        .obstacle(Experiment.KILL_LEADER))
+                        .blocker(Experiment.KILL_LEADER))
                 .contains(new Rejected(Reason.OTHER_VOTERS));
     }
 
@@ -48,13 +48,13 @@ class BaselineTest {
     void aLearnerPreventsOnlyAWipe() {
         Baseline baseline = with(status("a", "a", 10, NAMES, List.of("d")));
 
-        assertThat(baseline.obstacle(Experiment.LOSE_QUORUM)).isEmpty();
-        assertThat(baseline.obstacle(Experiment.WIPE_AND_REJOIN)).contains(new Rejected(Reason.LEARNERS));
+        assertThat(baseline.blocker(Experiment.LOSE_QUORUM)).isEmpty();
+        assertThat(baseline.blocker(Experiment.WIPE_AND_REJOIN)).contains(new Rejected(Reason.LEARNERS));
     }
 
     @Test
     void aWipeNeedsAllDataOnTheDisksOfTheOthers() {
-        assertThat(with(status("b", "a", 9, NAMES, List.of())).obstacle(Experiment.WIPE_AND_REJOIN))
+        assertThat(with(status("b", "a", 9, NAMES, List.of())).blocker(Experiment.WIPE_AND_REJOIN))
                 .contains(new Rejected(Reason.NOT_REPLICATED, List.of("b")));
     }
 

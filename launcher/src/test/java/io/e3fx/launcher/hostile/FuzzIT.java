@@ -1,6 +1,6 @@
 package io.e3fx.launcher.hostile;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.v2.Health;
 import io.e3fx.launcher.client.v2.ReadOption;
@@ -50,7 +50,7 @@ class FuzzIT {
     private static final long MORE_HEAP_KILOBYTES = 96 << 10;
 
     /** 384 MiB of heap, plus at most the same amount for the JVM, threads and buffers. */
-    private static final long MOST_RESIDENT_KILOBYTES = 768 << 10;
+    private static final long MAX_RESIDENT_KILOBYTES = 768 << 10;
 
     /** The thread pools of Jetty and the JVM may still grow to their limits. */
     private static final long MORE_THREADS = 12;
@@ -81,7 +81,7 @@ class FuzzIT {
     }
 
     @Test
-    void aMemberStandsWhateverIsSentToIt() throws Exception {
+    void memberSurvivesFuzzedRequests() throws Exception {
         System.out.println("fuzz: seed " + SEED + ", " + REQUESTS + " requests");
         FuzzRun run = new FuzzRun(base, SEED);
         long etcdIndex = etcdIndex();
@@ -92,7 +92,7 @@ class FuzzIT {
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
 
         assertThat(run.findings()).isEmpty();
-        assertIsWell();
+        assertHealthy();
         assertThat(etcdIndex()).as("index").isEqualTo(etcdIndex + run.changes() + 1);
         assertNothingForbiddenIsWritten();
         awaitNothingIsLeft(before);
@@ -104,8 +104,8 @@ class FuzzIT {
     }
 
     @Test
-    void manyHalfSentRequestsKeepNobodyElseFromBeingServed() throws Exception {
-        assertIsWell();
+    void incompleteRequestsDoNotBlockOtherClients() throws Exception {
+        assertHealthy();
         MemberResources before = resources();
         List<Socket> halfSent = new ArrayList<>();
         try {
@@ -118,7 +118,7 @@ class FuzzIT {
                         + (i % 2 == 0 ? "X-Slow: " : "Content-Length: 1000\r\n\r\nvalue=");
                 socket.getOutputStream().write(request.getBytes(US_ASCII));
             }
-            assertIsWell();
+            assertHealthy();
             assertIsBounded(before, resources());
         } finally {
             for (Socket socket : halfSent) {
@@ -136,16 +136,16 @@ class FuzzIT {
     private static void assertIsBounded(MemberResources before, MemberResources now) {
         assertThat(now.threads()).isLessThanOrEqualTo(before.threads() + MORE_THREADS);
         assertThat(now.heapKilobytes()).isLessThanOrEqualTo(before.heapKilobytes() + MORE_HEAP_KILOBYTES);
-        assertThat(now.residentKilobytes()).isLessThanOrEqualTo(MOST_RESIDENT_KILOBYTES);
+        assertThat(now.residentKilobytes()).isLessThanOrEqualTo(MAX_RESIDENT_KILOBYTES);
     }
 
     private void awaitNothingIsLeft(MemberResources before) throws Exception {
         long descriptors = before.descriptors() + MORE_DESCRIPTORS;
         ClusterFixture.await(
                 "all connections are closed, at most " + descriptors + " files are open",
-                PATIENCE,
+                TIMEOUT,
                 () -> MemberResources.descriptors(member.process(0).pid()) <= descriptors);
-        ClusterFixture.await("no watcher is left", PATIENCE, this::hasNoWatcher);
+        ClusterFixture.await("no watcher is left", TIMEOUT, this::hasNoWatcher);
     }
 
     private boolean hasNoWatcher() throws Exception {
@@ -158,7 +158,7 @@ class FuzzIT {
         return client.get("/", ReadOption.QUORUM).etcdIndex().orElseThrow();
     }
 
-    private void assertIsWell() throws Exception {
+    private void assertHealthy() throws Exception {
         assertThat(member.process(0).isAlive()).isTrue();
         assertThat(client.health().value()).isEqualTo(Health.HEALTHY);
         client.set("/well", "yes");
@@ -169,7 +169,7 @@ class FuzzIT {
 
     private void assertNothingForbiddenIsWritten() {
         assertThatThrownBy(() -> client.get("/" + RequestGenerator.FORBIDDEN))
-                .isInstanceOf(RefusedException.class)
+                .isInstanceOf(RejectedException.class)
                 .hasMessageContaining("not found");
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.hostile;
 
-import io.e3fx.launcher.hostile.StrictAnswers.Answer;
+import io.e3fx.launcher.hostile.StrictResponses.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Sends generated requests to a member, each on a new connection, and collects the problems found. Thread-safe. */
 final class FuzzRun {
     private static final int AT_ONCE = 8;
-    private static final int MOST_FINDINGS = 20;
+    private static final int MAX_FINDINGS = 20;
 
     private final URI base;
     private final long seed;
@@ -44,7 +44,7 @@ final class FuzzRun {
 
     private void work(long end) {
         for (long number = next.getAndIncrement();
-                number < end && findings.size() < MOST_FINDINGS;
+                number < end && findings.size() < MAX_FINDINGS;
                 number = next.getAndIncrement()) {
             FuzzedRequest request = RequestGenerator.request(seed, number);
             try {
@@ -56,15 +56,15 @@ final class FuzzRun {
     }
 
     private void check(long number, FuzzedRequest request, byte[] received) {
-        AnswerCheck check = AnswerCheck.of(request, received);
+        ResponseCheck check = ResponseCheck.of(request, received);
         for (String finding : check.findings()) {
             found(number, request, finding + ": " + FuzzedRequest.readable(received));
         }
-        if (check.answers().isEmpty()) {
+        if (check.responses().isEmpty()) {
             count(request, "none");
         }
-        for (Answer answer : check.answers()) {
-            count(request, "" + answer.status());
+        for (Response response : check.responses()) {
+            count(request, "" + response.status());
         }
         changes.addAndGet(check.changes(request.methods()));
     }
@@ -88,8 +88,8 @@ final class FuzzRun {
         findings.add("seed " + seed + ", request " + number + ": " + what + "\n  " + request);
     }
 
-    private void count(FuzzedRequest request, String answer) {
-        statuses.computeIfAbsent(request.kind() + ": " + answer, _ -> new AtomicLong())
+    private void count(FuzzedRequest request, String response) {
+        statuses.computeIfAbsent(request.kind() + ": " + response, _ -> new AtomicLong())
                 .incrementAndGet();
     }
 }

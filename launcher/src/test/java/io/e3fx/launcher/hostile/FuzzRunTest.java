@@ -29,8 +29,8 @@ class FuzzRunTest {
     }
 
     @Test
-    void memberThatFailsIsFoundWithTheSeedAndTheRequest() throws Exception {
-        answerAll("HTTP/1.1 500 Server Error\r\nContent-Length: 0\r\n\r\n");
+    void reportsFailureWithSeedAndRequest() throws Exception {
+        respondToAll("HTTP/1.1 500 Server Error\r\nContent-Length: 0\r\n\r\n");
 
         run.run(100);
 
@@ -41,7 +41,7 @@ class FuzzRunTest {
     }
 
     @Test
-    void memberThatIsGoneIsFound() throws Exception {
+    void detectsUnreachableMember() throws Exception {
         listening.close();
 
         run.run(100);
@@ -61,18 +61,18 @@ class FuzzRunTest {
                 .doesNotContain(RequestGenerator.request(43, 7).bytes());
     }
 
-    private void answerAll(String answer) {
+    private void respondToAll(String response) {
         Thread.ofPlatform().daemon().start(() -> {
             while (!listening.isClosed()) {
-                answerOne(answer);
+                respondOnce(response);
             }
         });
     }
 
-    private void answerOne(String answer) {
+    private void respondOnce(String response) {
         try (Socket socket = listening.accept()) {
             socket.getInputStream().readAllBytes();
-            socket.getOutputStream().write(answer.getBytes(ISO_8859_1));
+            socket.getOutputStream().write(response.getBytes(ISO_8859_1));
         } catch (IOException _) {
             // The client aborted, or the test has finished.
         }

@@ -16,9 +16,9 @@ final class Parts {
         return choices[random.nextInt(choices.length)];
     }
 
-    String anyBytes(int mostBytes) {
+    String anyBytes(int maxBytes) {
         StringBuilder bytes = new StringBuilder();
-        for (int i = random.nextInt(mostBytes + 1); i > 0; i--) {
+        for (int i = random.nextInt(maxBytes + 1); i > 0; i--) {
             bytes.append((char) random.nextInt(256));
         }
         return bytes.toString();

@@ -15,7 +15,7 @@ final class RawConnection {
     private static final Duration PAUSE = Duration.ofMillis(2);
 
     /** The time limit for a response, and for the server to close a half-closed connection. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private RawConnection() {}
 
@@ -35,7 +35,7 @@ final class RawConnection {
      */
     static byte[] exchange(URI base, List<byte[]> pieces, Ending ending) throws IOException {
         try (Socket socket = new Socket(base.getHost(), base.getPort())) {
-            socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
+            socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
             boolean taken = write(socket, pieces);
             if (ending == Ending.RESET) {
                 socket.setSoLinger(true, 0);

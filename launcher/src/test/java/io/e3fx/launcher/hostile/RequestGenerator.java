@@ -115,7 +115,7 @@ final class RequestGenerator {
 
     private FuzzedRequest malformed() {
         return switch (random.nextInt(12)) {
-            case 0 -> brokenOff();
+            case 0 -> truncated();
             case 1 ->
                 raw("bad length", FORBIDDEN_PUT + "a HTTP/1.1\r\nHost: x\r\n" + FORM + badLength() + "\r\nvalue=1");
             case 2 ->
@@ -150,7 +150,7 @@ final class RequestGenerator {
                                 + parts.badContentType()
                                 + "\r\nContent-Length: 0\r\n\r\n");
             case 10 -> raw("garbage", garbage());
-            default -> tooMuch();
+            default -> oversized();
         };
     }
 
@@ -172,11 +172,11 @@ final class RequestGenerator {
                 + form;
     }
 
-    private FuzzedRequest brokenOff() {
+    private FuzzedRequest truncated() {
         String request = form("value=" + parts.anyBytes(2000).replace('%', 'x'));
-        String begun = request.substring(0, random.nextInt(request.length()));
+        String started = request.substring(0, random.nextInt(request.length()));
         boolean resets = random.nextInt(3) == 0;
-        return of("broken off", pieces(begun), resets ? Ending.RESET : Ending.HALF_CLOSED);
+        return of("broken off", pieces(started), resets ? Ending.RESET : Ending.HALF_CLOSED);
     }
 
     private String badLength() {
@@ -293,7 +293,7 @@ final class RequestGenerator {
     }
 
     /** Returns a request that exceeds a size limit. Used rarely, because it is slow to send. */
-    private FuzzedRequest tooMuch() {
+    private FuzzedRequest oversized() {
         if (random.nextInt(200) > 0) {
             return raw(
                     "too much announced",

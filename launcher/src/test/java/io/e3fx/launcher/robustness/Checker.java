@@ -104,9 +104,9 @@ final class Checker {
             }
         }
         long earliest = NEVER;
-        for (Map.Entry<Long, Long> sighting : seenNanos.descendingMap().entrySet()) {
-            earliest = Math.min(earliest, sighting.getValue());
-            sighting.setValue(earliest);
+        for (Map.Entry<Long, Long> observation : seenNanos.descendingMap().entrySet()) {
+            earliest = Math.min(earliest, observation.getValue());
+            observation.setValue(earliest);
         }
     }
 

@@ -168,7 +168,7 @@ class CheckerTest {
     }
 
     @Test
-    void anUnknownOutcomeDoesNotExplainWhatWasSeenBefore() {
+    void unknownOutcomeDoesNotExplainEarlierReads() {
         log.add(event(C7));
         call(50, READ, response(7, A3, B3, C7));
         call(60, put(C7), Failure.UNKNOWN);

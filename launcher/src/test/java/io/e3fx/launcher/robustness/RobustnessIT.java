@@ -112,7 +112,7 @@ class RobustnessIT {
     private void inject(Fault fault, int slot, FaultyCluster cluster, Workload workload) throws Exception {
         int puts = random.nextInt(5, 60);
         boolean compacts = fault == Fault.COMPACT || random.nextInt(4) == 0;
-        FaultyCluster.Meanwhile majorityWorks = () -> {
+        FaultyCluster.ConcurrentAction majorityWorks = () -> {
             workload.awaitPuts(puts);
             if (fault == Fault.LONG_PARTITION) {
                 workload.outgrowLog(slot);

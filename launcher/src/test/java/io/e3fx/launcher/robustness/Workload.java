@@ -1,6 +1,6 @@
 package io.e3fx.launcher.robustness;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.PATIENCE;
+import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
 import static io.e3fx.launcher.cluster.ClusterFixture.await;
 import static io.e3fx.launcher.cluster.FaultyCluster.SIZE;
 import static io.e3fx.launcher.robustness.Request.LATEST;
@@ -70,7 +70,7 @@ final class Workload implements AutoCloseable {
 
     void awaitPuts(int count) throws Exception {
         long target = acknowledgedPuts.get() + count;
-        await(count + " more puts succeed", PATIENCE, () -> acknowledgedPuts.get() >= target);
+        await(count + " more puts succeed", TIMEOUT, () -> acknowledgedPuts.get() >= target);
     }
 
     /** Makes the Raft log grow until the members delete the entries that they have now. */
@@ -81,7 +81,7 @@ final class Workload implements AutoCloseable {
                 .filter(slot -> slot != partitionedSlot)
                 .<Callable<Long>>mapToObj(slot -> () -> {
                     while (entries.incrementAndGet() <= ENTRIES_UNTIL_PURGE) {
-                        await("a transaction succeeds", PATIENCE, () -> recorder.padLog(slot));
+                        await("a transaction succeeds", TIMEOUT, () -> recorder.padLog(slot));
                     }
                     return entries.get();
                 })
@@ -94,13 +94,13 @@ final class Workload implements AutoCloseable {
     /** Compacts at the highest revision that was acknowledged. */
     void compact(int slot) throws Exception {
         long revision = recorder.highestRevision();
-        await("the log reaches revision " + revision, PATIENCE, () -> logWatcher.revision() >= revision);
-        await("a compaction succeeds", PATIENCE, () -> recorder.compact(slot, revision));
+        await("the log reaches revision " + revision, TIMEOUT, () -> logWatcher.revision() >= revision);
+        await("a compaction succeeds", TIMEOUT, () -> recorder.compact(slot, revision));
     }
 
     /** Waits until every member has served a linearizable read, and records hashes that can be compared. */
     void sampleMembers() throws Exception {
-        await("all members return a hash of the same revisions", PATIENCE, () -> {
+        await("all members return a hash of the same revisions", TIMEOUT, () -> {
             List<Optional<Long>> revisions =
                     IntStream.range(0, SIZE).mapToObj(recorder::revision).toList();
             if (revisions.contains(Optional.<Long>empty())) {
@@ -121,7 +121,7 @@ final class Workload implements AutoCloseable {
         for (Future<?> client : clients) {
             client.get();
         }
-        long deadline = recorder.nanos() + PATIENCE.toNanos();
+        long deadline = recorder.nanos() + TIMEOUT.toNanos();
         while (!leases.isEmpty() && recorder.nanos() < deadline) {
             leases.removeIf(lease -> IntStream.range(0, SIZE).allMatch(slot -> recorder.isGone(slot, lease)));
             pause(100);
@@ -149,7 +149,7 @@ final class Workload implements AutoCloseable {
     }
 
     private static void catchUp(Watcher watcher, long revision) throws Exception {
-        await("a watcher reaches revision " + revision, PATIENCE, () -> {
+        await("a watcher reaches revision " + revision, TIMEOUT, () -> {
             watcher.poll();
             return watcher.revision() >= revision;
         });

@@ -38,7 +38,7 @@ class TranscriptIT {
     private Path temporary;
 
     /** A request in the transcript, with its target member and recorded response. */
-    private record Line(int member, String method, String path, String form, String answer) {}
+    private record Line(int member, String method, String path, String form, String response) {}
 
     private static final List<Line> LINES = List.of(
             put("/foo", "Hello foo", """
@@ -66,38 +66,38 @@ class TranscriptIT {
                             {"action":"get","node":{"key":"/foo2","dir":true,"nodes":[{"key":"/foo2/foo2","value":"Hello foo2","modifiedIndex":22,"createdIndex":22},{"key":"/foo2/foo21","dir":true,"modifiedIndex":23,"createdIndex":23}],"modifiedIndex":22,"createdIndex":22}}
                             """));
 
-    private static Line put(String key, String value, String answer) {
-        return new Line(WRITER, "PUT", "/v2/keys" + key, "value=" + value, answer);
+    private static Line put(String key, String value, String response) {
+        return new Line(WRITER, "PUT", "/v2/keys" + key, "value=" + value, response);
     }
 
-    private static Line get(String path, String answer) {
-        return new Line(READER, "GET", "/v2/keys" + path, "", answer);
+    private static Line get(String path, String response) {
+        return new Line(READER, "GET", "/v2/keys" + path, "", response);
     }
 
     @Test
-    void everyKeyRequestGivesTheSameBytesButForAConstantInTheIndexes() throws Exception {
+    void keyResponsesMatchTranscriptExceptForIndexOffset() throws Exception {
         Path folder = ClusterFixture.prepare(temporary.resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             cluster.start();
-            cluster.awaitReady(ClusterFixture.PATIENCE);
-            String first = ask(cluster, LINES.getFirst());
+            cluster.awaitReady(ClusterFixture.TIMEOUT);
+            String first = send(cluster, LINES.getFirst());
             long offset = firstIndexIn(first) - FIRST_INDEX;
-            assertThat(first).isEqualTo(shifted(LINES.getFirst().answer(), offset));
+            assertThat(first).isEqualTo(shifted(LINES.getFirst().response(), offset));
             for (Line line : LINES.subList(1, LINES.size())) {
-                String expected = shifted(line.answer(), offset);
+                String expected = shifted(line.response(), offset);
                 // A member may apply a write shortly after another member has acknowledged it.
                 if (line.member() == READER) {
                     ClusterFixture.await(
                             line.path(),
                             Duration.ofSeconds(10),
-                            () -> ask(cluster, line).equals(expected));
+                            () -> send(cluster, line).equals(expected));
                 }
-                assertThat(ask(cluster, line)).as(line.path()).isEqualTo(expected);
+                assertThat(send(cluster, line)).as(line.path()).isEqualTo(expected);
             }
         }
     }
 
-    private String ask(LocalCluster cluster, Line line) throws Exception {
+    private String send(LocalCluster cluster, Line line) throws Exception {
         MemberLayout member = cluster.layout().members().get(line.member());
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(member.endpoint() + line.path()));
         HttpRequest built = line.method().equals("PUT")
@@ -108,16 +108,16 @@ class TranscriptIT {
         return http.send(built, BodyHandlers.ofString()).body();
     }
 
-    private static long firstIndexIn(String answer) {
-        return INDEX.matcher(answer)
+    private static long firstIndexIn(String response) {
+        return INDEX.matcher(response)
                 .results()
                 .mapToLong(hit -> Long.parseLong(hit.group(2)))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static String shifted(String answer, long offset) {
-        return INDEX.matcher(answer)
+    private static String shifted(String response, long offset) {
+        return INDEX.matcher(response)
                 .replaceAll(hit -> hit.group(1) + "Index\":" + (Long.parseLong(hit.group(2)) + offset));
     }
 }

@@ -52,7 +52,7 @@ class TranscriptNamesIT {
     }
 
     @Test
-    void theMembersAreTheTranscriptsToTheByte() throws Exception {
+    void memberListMatchesTranscriptExactly() throws Exception {
         String network = freeNetwork();
         Path hosts = Files.writeString(
                 folder.resolve("hosts"),
@@ -64,13 +64,13 @@ class TranscriptNamesIT {
         for (int port : clientPorts) {
             ClusterFixture.await(
                     "all members have published at port " + port,
-                    ClusterFixture.PATIENCE,
-                    () -> ask(port, "/v2/members")
-                            .filter(answer -> answer.body().equals(MEMBERS))
+                    ClusterFixture.TIMEOUT,
+                    () -> query(port, "/v2/members")
+                            .filter(response -> response.body().equals(MEMBERS))
                             .isPresent());
-            HttpResponse<String> answer = ask(port, "/v2/members").orElseThrow();
-            assertThat(answer.headers().firstValue("X-Etcd-Cluster-Id")).contains(CLUSTER_ID);
-            String leader = ask(port, "/v2/members/leader").orElseThrow().body();
+            HttpResponse<String> response = query(port, "/v2/members").orElseThrow();
+            assertThat(response.headers().firstValue("X-Etcd-Cluster-Id")).contains(CLUSTER_ID);
+            String leader = query(port, "/v2/members/leader").orElseThrow().body();
             assertThat(MEMBERS).contains(leader.strip());
         }
     }
@@ -103,7 +103,7 @@ class TranscriptNamesIT {
         return clientPort;
     }
 
-    private Optional<HttpResponse<String>> ask(int port, String path) throws InterruptedException {
+    private Optional<HttpResponse<String>> query(int port, String path) throws InterruptedException {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                     .build();

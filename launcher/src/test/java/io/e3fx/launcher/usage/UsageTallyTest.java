@@ -15,7 +15,7 @@ class UsageTallyTest {
     private final UsageTally tally = new UsageTally(Bytes.EMPTY, '/');
 
     @Test
-    void aMillionUniqueNamesBecomeOtherAndTheLargeOneStays() {
+    void groupsAMillionSmallKeysAsOtherAndKeepsTheLargeOne() {
         for (int i = 1_000_000; i < 2_000_000; i++) {
             tally.add(Bytes.of("/jobs/" + i), i == 1_500_000 ? 5_000 : 7, i == 1_000_003 ? 9 : 1, 0);
         }
@@ -71,7 +71,7 @@ class UsageTallyTest {
     }
 
     @Test
-    void anUnknownQuotaIsComparedWithTheDefaultAndADisabledOneWithNothing() {
+    void usesDefaultLimitForUnknownQuotaAndNoneIfDisabled() {
         Space lagging = Space.ofMember(100, 60, 70, true, OptionalLong.empty());
 
         assertThat(lagging.parts()).map(Space.Part::bytes).containsExactly(70L, 0L, 40L);

@@ -99,7 +99,7 @@ public final class AtomicFile implements Closeable {
             content.writeTo(out());
             commit();
         }
-        force(target.resolveSibling("."));
+        sync(target.resolveSibling("."));
     }
 
     /** {@return an unbuffered stream to the temporary file; closing it has no effect} */
@@ -138,7 +138,7 @@ public final class AtomicFile implements Closeable {
     }
 
     /** Syncs a file's content or a directory's entries to disk. */
-    public static void force(Path path) throws IOException {
+    public static void sync(Path path) throws IOException {
         // Windows cannot open a directory, but journals renames. It syncs only files that are open for writing.
         if (!IS_WINDOWS || !Files.isDirectory(path)) {
             try (var file = FileChannel.open(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {

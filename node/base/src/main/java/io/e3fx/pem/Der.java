@@ -40,14 +40,14 @@ public final class Der {
             ByteBuffer key = ByteBuffer.wrap(read(ByteBuffer.wrap(sec1), SEQUENCE));
             read(key, INTEGER);
             read(key, OCTETS);
-            return pkcs8(joined(EC, read(key, CURVE)), sec1);
+            return pkcs8(concat(EC, read(key, CURVE)), sec1);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("truncated DER element", e);
         }
     }
 
     private static byte[] pkcs8(byte[] algorithm, byte[] key) {
-        return element(SEQUENCE, joined(VERSION_0, element(SEQUENCE, algorithm), element(OCTETS, key)));
+        return element(SEQUENCE, concat(VERSION_0, element(SEQUENCE, algorithm), element(OCTETS, key)));
     }
 
     /** Encodes a DER element. */
@@ -62,10 +62,10 @@ public final class Der {
             head.write(0x80 | (length.length - zeros));
             head.write(length, zeros, length.length - zeros);
         }
-        return joined(head.toByteArray(), content);
+        return concat(head.toByteArray(), content);
     }
 
-    public static byte[] joined(byte[]... parts) {
+    public static byte[] concat(byte[]... parts) {
         var all = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             all.writeBytes(part);

@@ -39,22 +39,22 @@ final class EncryptedKeys {
      * @param info the value of the {@code DEK-Info} header, such as {@code AES-256-CBC,} followed by a 16-byte IV in
      *     hexadecimal
      */
-    static byte[] older(byte[] encrypted, String info, String password) throws GeneralSecurityException {
+    static byte[] legacy(byte[] encrypted, String info, String password) throws GeneralSecurityException {
         String[] parts = info.split(",", 2);
         if (parts.length < 2 || !parts[0].matches("DES-EDE3-CBC|AES-(128|192|256)-CBC")) {
             throw new GeneralSecurityException("unknown cipher " + info);
         }
         boolean isAes = parts[0].startsWith("AES");
         int keyBytes = isAes ? Integer.parseInt(parts[0].substring(4, 7)) / 8 : 24;
-        byte[] start;
+        byte[] iv;
         try {
-            start = HexFormat.of().parseHex(parts[1].strip());
+            iv = HexFormat.of().parseHex(parts[1].strip());
         } catch (IllegalArgumentException e) {
             throw new GeneralSecurityException("unknown cipher " + info, e);
         }
         Cipher cipher = Cipher.getInstance((isAes ? "AES" : "DESede") + "/CBC/PKCS5Padding");
-        byte[] key = key(password, Arrays.copyOf(start, SALT_BYTES), keyBytes);
-        cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, isAes ? "AES" : "DESede"), new IvParameterSpec(start));
+        byte[] key = key(password, Arrays.copyOf(iv, SALT_BYTES), keyBytes);
+        cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, isAes ? "AES" : "DESede"), new IvParameterSpec(iv));
         return cipher.doFinal(encrypted);
     }
 

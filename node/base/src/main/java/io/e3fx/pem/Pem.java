@@ -77,9 +77,9 @@ public final class Pem {
             return certificates;
         }
         if (blocks.isEmpty()) {
-            throw wrong(path, "tls: failed to find any PEM data in certificate input");
+            throw invalid(path, "tls: failed to find any PEM data in certificate input");
         }
-        throw wrong(
+        throw invalid(
                 path,
                 blocks.stream().anyMatch(block -> block.label().endsWith(KEY))
                         ? "tls: failed to find certificate PEM data in certificate input, but did find a"
@@ -110,14 +110,14 @@ public final class Pem {
             Block block = key.get();
             boolean isEncrypted = block.cipher().isPresent() || block.label().startsWith("ENCRYPTED ");
             if (isEncrypted && password.isEmpty()) {
-                throw wrong(path, "tls: the private key is encrypted; " + remedy);
+                throw invalid(path, "tls: the private key is encrypted; " + remedy);
             }
             return key(path, block.label(), isEncrypted ? decrypted(path, block, password) : content(path, block));
         }
         if (blocks.isEmpty()) {
-            throw wrong(path, "tls: failed to find any PEM data in key input");
+            throw invalid(path, "tls: failed to find any PEM data in key input");
         }
-        throw wrong(
+        throw invalid(
                 path,
                 blocks.getFirst().label().equals(CERTIFICATE)
                         ? "tls: found a certificate rather than a key in the PEM for the private key"
@@ -134,7 +134,7 @@ public final class Pem {
             if (block.label().equals("PUBLIC KEY")) {
                 var encoded = new X509EncodedKeySpec(content(path, block));
                 return decoded(factory -> factory.generatePublic(encoded))
-                        .orElseThrow(() -> wrong(path, "failed to parse public key"));
+                        .orElseThrow(() -> invalid(path, "failed to parse public key"));
             }
         }
         return certificates(path).getFirst().getPublicKey();
@@ -164,7 +164,7 @@ public final class Pem {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(content(path, block)));
         } catch (CertificateException e) {
-            throw wrong(path, "x509: malformed certificate");
+            throw invalid(path, "x509: malformed certificate");
         }
     }
 
@@ -172,12 +172,12 @@ public final class Pem {
         byte[] der = content(path, block);
         try {
             return block.cipher().isPresent()
-                    ? EncryptedKeys.older(der, block.cipher().get(), password)
+                    ? EncryptedKeys.legacy(der, block.cipher().get(), password)
                     : EncryptedKeys.pkcs8(der, password);
         } catch (BadPaddingException | InvalidKeySpecException | InvalidKeyException e) {
-            throw wrong(path, "tls: wrong password for the private key");
+            throw invalid(path, "tls: wrong password for the private key");
         } catch (GeneralSecurityException | IOException e) {
-            throw wrong(path, "tls: cannot decrypt the private key: " + e.getMessage());
+            throw invalid(path, "tls: cannot decrypt the private key: " + e.getMessage());
         }
     }
 
@@ -190,10 +190,10 @@ public final class Pem {
                 default -> der;
             };
         } catch (IllegalArgumentException e) {
-            throw wrong(path, "tls: failed to parse private key");
+            throw invalid(path, "tls: failed to parse private key");
         }
         return decoded(factory -> factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8)))
-                .orElseThrow(() -> wrong(path, "tls: failed to parse private key"));
+                .orElseThrow(() -> invalid(path, "tls: failed to parse private key"));
     }
 
     private static List<Block> blocks(Path path) throws IOException {
@@ -217,7 +217,7 @@ public final class Pem {
         }
         Matcher begin = BEGIN.matcher(text);
         if (blocks.isEmpty() && begin.find()) {
-            throw wrong(path, "tls: PEM block " + begin.group(1) + " has no END line");
+            throw invalid(path, "tls: PEM block " + begin.group(1) + " has no END line");
         }
         // A commented-out certificate must not be trusted. Blocks preceded by other text on their line are accepted
         // only if no block starts at the beginning of a line.
@@ -235,11 +235,11 @@ public final class Pem {
         try {
             return Base64.getMimeDecoder().decode(block.base64());
         } catch (IllegalArgumentException e) {
-            throw wrong(path, "tls: a PEM block is not valid base64");
+            throw invalid(path, "tls: a PEM block is not valid base64");
         }
     }
 
-    private static IOException wrong(Path path, String reason) {
+    private static IOException invalid(Path path, String reason) {
         return new IOException(reason + " (" + path + ")");
     }
 }

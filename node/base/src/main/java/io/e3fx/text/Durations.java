@@ -58,8 +58,8 @@ public final class Durations {
         if (minutes == 0) {
             return seconds;
         }
-        String behindHours = minutes % 60 + "m" + seconds;
-        return minutes < 60 ? behindHours : minutes / 60 + "h" + behindHours;
+        String afterHours = minutes % 60 + "m" + seconds;
+        return minutes < 60 ? afterHours : minutes / 60 + "h" + afterHours;
     }
 
     private static String decimal(long unscaled, int scale) {

@@ -10,10 +10,10 @@ import java.util.function.UnaryOperator;
 /** Suggests the intended name for a mistyped word, by prefix or by edit distance. */
 public final class SimilarWord {
     /** A shorter prefix would match too many names. */
-    private static final int SHORTEST_START = 3;
+    private static final int MIN_PREFIX_LENGTH = 3;
 
     /** The largest edit distance that counts as a typo. The limit is lower for short words. */
-    private static final int MOST_CHANGES = 2;
+    private static final int MAX_DISTANCE = 2;
 
     /** No name is this long, so longer words are not worth comparing. */
     private static final int MAX_LENGTH = 100;
@@ -29,13 +29,13 @@ public final class SimilarWord {
             return Optional.empty();
         }
         String written = normalized(word);
-        int most = Math.min(MOST_CHANGES, (written.length() + 1) / 2);
-        Predicate<String> beginsWithIt =
-                name -> written.length() >= SHORTEST_START && normalized(name).startsWith(written);
+        int maxDistance = Math.min(MAX_DISTANCE, (written.length() + 1) / 2);
+        Predicate<String> hasPrefix =
+                name -> written.length() >= MIN_PREFIX_LENGTH && normalized(name).startsWith(written);
         return names.stream()
-                .filter(name -> beginsWithIt.test(name) || changes(written, normalized(name)) <= most)
-                .min(Comparator.<String, Boolean>comparing(name -> !beginsWithIt.test(name))
-                        .thenComparingInt(name -> changes(written, normalized(name)))
+                .filter(name -> hasPrefix.test(name) || editDistance(written, normalized(name)) <= maxDistance)
+                .min(Comparator.<String, Boolean>comparing(name -> !hasPrefix.test(name))
+                        .thenComparingInt(name -> editDistance(written, normalized(name)))
                         .thenComparing(Comparator.naturalOrder()));
     }
 
@@ -55,7 +55,7 @@ public final class SimilarWord {
     }
 
     /** Returns the Levenshtein distance. */
-    private static int changes(String one, String other) {
+    private static int editDistance(String one, String other) {
         int[] before = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {
             before[j] = j;

@@ -18,54 +18,54 @@ class AtomicFileTest {
     @TempDir
     Path folder;
 
-    private Path half;
+    private Path temporary;
     private Path target;
 
     @BeforeEach
     void names() {
-        half = folder.resolve("half");
+        temporary = folder.resolve("half");
         target = folder.resolve("whole");
     }
 
     @Test
-    void aNewFileIsThereUnderItsNameOnly() throws Exception {
-        AtomicFile.write(half, target, out -> out.write(new byte[] {1, 2, 3}));
+    void createsFileWithoutLeavingTemporaryFile() throws Exception {
+        AtomicFile.write(temporary, target, out -> out.write(new byte[] {1, 2, 3}));
         assertThat(target).hasBinaryContent(new byte[] {1, 2, 3});
-        assertThat(half).doesNotExist();
+        assertThat(temporary).doesNotExist();
     }
 
     @Test
-    void anOldFileIsReplacedAsAWhole() throws Exception {
+    void replacesExistingFileCompletely() throws Exception {
         Files.write(target, new byte[] {1, 2, 3, 4});
-        AtomicFile.write(half, target, out -> out.write(9));
+        AtomicFile.write(temporary, target, out -> out.write(9));
         assertThat(target).hasBinaryContent(new byte[] {9});
     }
 
     @Test
-    void aFailingWriterLeavesTheOldFileWhole() throws Exception {
+    void failedWriteKeepsOldFileIntact() throws Exception {
         Files.write(target, new byte[] {1, 2, 3});
         assertThatThrownBy(this::failHalfWay).isInstanceOf(IOException.class).hasMessage("full");
         assertThat(target).hasBinaryContent(new byte[] {1, 2, 3});
     }
 
     @Test
-    void aFailingWriterOfANewFileLeavesNothingUnderItsName() {
+    void failedWriteDoesNotCreateTarget() {
         assertThatThrownBy(this::failHalfWay).hasMessage("full");
         assertThat(target).doesNotExist();
     }
 
     @Test
-    void whatAFailedWriterLeftIsNoPartOfTheNextFile() throws Exception {
+    void discardsLeftoverOfFailedWrite() throws Exception {
         assertThatThrownBy(this::failHalfWay).hasMessage("full");
-        AtomicFile.write(half, target, out -> out.write(9));
+        AtomicFile.write(temporary, target, out -> out.write(9));
         assertThat(target).hasBinaryContent(new byte[] {9});
-        assertThat(half).doesNotExist();
+        assertThat(temporary).doesNotExist();
     }
 
     @Test
     void theOldFileCanBeReadWhileTheNewOneIsWritten() throws Exception {
         Files.write(target, new byte[] {1});
-        AtomicFile.write(half, target, out -> {
+        AtomicFile.write(temporary, target, out -> {
             out.write(2);
             assertThat(target).hasBinaryContent(new byte[] {1});
         });
@@ -73,7 +73,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void aFolderThatIsMissingIsSaid() {
+    void reportsMissingDirectory() {
         Path nowhere = folder.resolve("missing").resolve("half");
         assertThatThrownBy(() -> AtomicFile.write(nowhere, target, out -> out.write(1)))
                 .isInstanceOf(NoSuchFileException.class)
@@ -84,7 +84,7 @@ class AtomicFileTest {
     void secretsAndUserFilesAreOwnerOnlyEvenOverAReadableLeftover() throws Exception {
         Files.writeString(folder.resolve("whole.tmp"), "leftover");
         AtomicFile.writeSecret(target, "secret");
-        try (AtomicFile file = AtomicFile.open(half)) {
+        try (AtomicFile file = AtomicFile.open(temporary)) {
             file.out().write(1);
             file.commit();
         }
@@ -93,7 +93,7 @@ class AtomicFileTest {
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("whole", "half");
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             assertThat(Files.getPosixFilePermissions(target))
-                    .isEqualTo(Files.getPosixFilePermissions(half))
+                    .isEqualTo(Files.getPosixFilePermissions(temporary))
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
     }
@@ -120,12 +120,12 @@ class AtomicFileTest {
         assertThat(attempts).hasValue(4);
         assertThatThrownBy(() -> AtomicFile.retry(blockedThreeTimes, target, 3))
                 .hasMessage("cannot replace " + target + ": read-only or open in another program");
-        assertThatThrownBy(() -> AtomicFile.retry(() -> Files.move(half, target), target, 3))
+        assertThatThrownBy(() -> AtomicFile.retry(() -> Files.move(temporary, target), target, 3))
                 .isInstanceOf(NoSuchFileException.class);
     }
 
     private void failHalfWay() throws IOException {
-        AtomicFile.write(half, target, out -> {
+        AtomicFile.write(temporary, target, out -> {
             out.write(new byte[] {7, 7});
             throw new IOException("full");
         });

@@ -24,7 +24,7 @@ class JsonObjectTest {
     }
 
     @Test
-    void absentValuesAreNullOrLeftOut() {
+    void absentValuesAreNullOrOmitted() {
         JsonObject json = JsonObject.EMPTY
                 .with("a", Optional.empty())
                 .with("b", Optional.of(OptionalInt.empty()))

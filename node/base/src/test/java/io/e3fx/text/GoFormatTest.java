@@ -23,7 +23,7 @@ final class GoFormatTest {
         "3600000000000, 1h0m0s",
         "360060000000001, 100h1m0.000000001s",
     })
-    void durations(long nanos, String text) {
+    void formatsDurations(long nanos, String text) {
         assertThat(Durations.format(Duration.ofNanos(nanos))).isEqualTo(text);
     }
 
@@ -34,7 +34,7 @@ final class GoFormatTest {
         "2026-11-22T15:45:25.180618176Z, 2026-11-22T15:45:25.180618176Z",
         "2318-01-01T00:00:00.000000001Z, 2318-01-01T00:00:00.000000001Z",
     })
-    void times(Instant time, String text) {
+    void formatsTimes(Instant time, String text) {
         assertThat(GoFormat.time(time)).isEqualTo(text);
     }
 
@@ -50,7 +50,7 @@ final class GoFormatTest {
     @CsvSource(
             quoteCharacter = '|',
             value = {"%zz, \"%zz\"", "%\", \"%\\\"\"", "%\\a, \"%\\\\a\""})
-    void quotes(String text, String quoted) {
+    void quotesStrings(String text, String quoted) {
         assertThat(GoFormat.quoted(text)).isEqualTo(quoted);
     }
 }

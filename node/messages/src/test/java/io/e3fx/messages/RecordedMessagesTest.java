@@ -16,7 +16,7 @@ class RecordedMessagesTest {
             .build();
 
     @Test
-    void aTransactionThatComparesPutsAndReads() throws Exception {
+    void encodesTransactionLikeEtcd() throws Exception {
         ByteString key = ByteString.copyFromUtf8("a");
         assertIsWrittenAs(
                 TxnRequest.newBuilder()
@@ -53,7 +53,7 @@ class RecordedMessagesTest {
     }
 
     @Test
-    void theListOfMembers() throws Exception {
+    void encodesMemberListLikeEtcd() throws Exception {
         assertIsWrittenAs(
                 MemberListResponse.newBuilder()
                         .setHeader(HEADER)
@@ -69,7 +69,7 @@ class RecordedMessagesTest {
     }
 
     @Test
-    void theStatusOfAMember() throws Exception {
+    void encodesStatusLikeEtcd() throws Exception {
         assertIsWrittenAs(
                 StatusResponse.newBuilder()
                         .setHeader(HEADER.toBuilder().setRevision(4))

@@ -37,7 +37,7 @@ final class Buckets {
     private static final String CLUSTER = "cluster";
 
     /** The buckets that make up a {@link SnapshotInfo}. */
-    static final List<String> OF_INFO = List.of(META, LEASE, AUTH, USERS, ROLES, CLUSTER);
+    static final List<String> INFO_BUCKETS = List.of(META, LEASE, AUTH, USERS, ROLES, CLUSTER);
 
     /** Main revision, an underscore and sub revision. A deletion has a further {@code t}. */
     private static final int REVISION_BYTES = 17;
@@ -86,7 +86,7 @@ final class Buckets {
     /**
      * Decodes the small buckets.
      *
-     * @param rows the pairs of each bucket of {@link #OF_INFO}
+     * @param rows the pairs of each bucket of {@link #INFO_BUCKETS}
      */
     static SnapshotInfo info(Map<String, List<Pair>> rows, long lastRowRevision) throws SnapshotException {
         List<Pair> meta = rows.getOrDefault(META, List.of());

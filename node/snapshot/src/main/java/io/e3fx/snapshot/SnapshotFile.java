@@ -52,7 +52,7 @@ public final class SnapshotFile implements Closeable {
         }
         this.keys = keyBucket;
         Map<String, List<Pair>> rows = new HashMap<>();
-        for (String name : Buckets.OF_INFO) {
+        for (String name : Buckets.INFO_BUCKETS) {
             Page root = buckets.get(name);
             rows.put(name, root == null ? List.of() : pairs(reader, root));
         }

@@ -78,7 +78,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void aRangeEndsAsInEtcdsApi() throws Exception {
+    void interpretsRangeEndLikeEtcd() throws Exception {
         try (SnapshotFile file = Samples.open(Samples.FEATURES)) {
             SnapshotIndex index = SnapshotIndex.of(file, Long.MAX_VALUE, _ -> {});
             assertThat(index.count(text("/leased/a"), ByteString.EMPTY, 34)).isEqualTo(1);
@@ -142,7 +142,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void aCompactionCarriesTheRevisionOfAnEmptyStore() throws Exception {
+    void emptyStoreTakesRevisionFromCompaction() throws Exception {
         var info = new SnapshotInfo(9, 9, List.of(), NO_AUTH, 0, 0, "");
         try (SnapshotFile file = Samples.open(write(new SnapshotStream(info, List.of()).readAllBytes()))) {
             assertThat(file.info()).isEqualTo(info);

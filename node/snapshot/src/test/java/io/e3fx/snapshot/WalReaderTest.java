@@ -58,7 +58,7 @@ class WalReaderTest {
     }
 
     @Test
-    void walThatDoesNotCoverTheDatabaseProvesNothing() throws Exception {
+    void reportsUnknownIfWalDoesNotCoverDatabase() throws Exception {
         assertThat(WalReader.laterWrites(database, 1)).isEqualTo(new LaterWrites.Unknown());
         write(5, entry(5, RANGE));
 

@@ -14,7 +14,7 @@ public record ClusterId(long value) implements Comparable<ClusterId> {
      * Derives the cluster ID from the initial members: the first eight bytes of the SHA-1 of their eight-byte IDs,
      * sorted in ascending order.
      */
-    public static ClusterId founding(Collection<MemberId> members) {
+    public static ClusterId initial(Collection<MemberId> members) {
         var bytes = ByteBuffer.allocate(members.size() * Long.BYTES);
         members.stream().sorted().forEach(id -> bytes.putLong(id.value()));
         return new ClusterId(Identifiers.firstBytesOfSha1(bytes.array()));

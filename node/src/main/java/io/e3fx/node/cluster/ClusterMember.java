@@ -22,10 +22,10 @@ public record ClusterMember(
         List<MemberUrl> clientUrls,
         Optional<DataId> data,
         long capacityBytes,
-        Standing standing) {
+        Suffrage suffrage) {
 
     /** Whether a member votes. */
-    public enum Standing {
+    public enum Suffrage {
         /** A member that votes once it has caught up. */
         VOTER,
         /** A member that receives the log but does not count toward the quorum until it is promoted. */
@@ -55,7 +55,7 @@ public record ClusterMember(
      * @throws IllegalArgumentException if there is no peer URL
      */
     public static ClusterMember unstarted(MemberId id, String name, List<MemberUrl> peerUrls) {
-        return new ClusterMember(id, name, peerUrls, List.of(), Optional.empty(), 0, Standing.VOTER);
+        return new ClusterMember(id, name, peerUrls, List.of(), Optional.empty(), 0, Suffrage.VOTER);
     }
 
     /** {@return whether the member has started, which, as in etcd, means that it has a name} */
@@ -64,27 +64,27 @@ public record ClusterMember(
     }
 
     public boolean isLearner() {
-        return standing == Standing.LEARNER;
+        return suffrage == Suffrage.LEARNER;
     }
 
-    public ClusterMember withStanding(Standing next) {
+    public ClusterMember withSuffrage(Suffrage next) {
         return new ClusterMember(id, name, peerUrls, clientUrls, data, capacityBytes, next);
     }
 
     ClusterMember withAttributes(String newName, List<MemberUrl> newClientUrls) {
-        return new ClusterMember(id, newName, peerUrls, newClientUrls, data, capacityBytes, standing);
+        return new ClusterMember(id, newName, peerUrls, newClientUrls, data, capacityBytes, suffrage);
     }
 
     ClusterMember withPeerUrls(List<MemberUrl> newPeerUrls) {
-        return new ClusterMember(id, name, newPeerUrls, clientUrls, data, capacityBytes, standing);
+        return new ClusterMember(id, name, newPeerUrls, clientUrls, data, capacityBytes, suffrage);
     }
 
     ClusterMember withData(DataId newData) {
-        return new ClusterMember(id, name, peerUrls, clientUrls, Optional.of(newData), capacityBytes, standing);
+        return new ClusterMember(id, name, peerUrls, clientUrls, Optional.of(newData), capacityBytes, suffrage);
     }
 
     ClusterMember withCapacity(long newCapacityBytes) {
-        return new ClusterMember(id, name, peerUrls, clientUrls, data, newCapacityBytes, standing);
+        return new ClusterMember(id, name, peerUrls, clientUrls, data, newCapacityBytes, suffrage);
     }
 
 
@@ -98,11 +98,11 @@ public record ClusterMember(
                         && member.clientUrls.equals(clientUrls)
                         && member.data.equals(data)
                         && member.capacityBytes == capacityBytes
-                        && member.standing == standing);
+                        && member.suffrage == suffrage);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(id, name, peerUrls, clientUrls, data, capacityBytes, standing);
+        return Objects.hash(id, name, peerUrls, clientUrls, data, capacityBytes, suffrage);
     }
 }

@@ -19,7 +19,7 @@ public record MemberId(long value) implements Comparable<MemberId> {
      *
      * @param token the initial cluster token, which may be empty
      */
-    public static MemberId founding(Collection<MemberUrl> peerUrls, String token) {
+    public static MemberId initial(Collection<MemberUrl> peerUrls, String token) {
         return ofText(peerUrls, token);
     }
 

@@ -44,7 +44,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
      * @param token the initial cluster token
      * @throws IllegalArgumentException if there is no member, a member has no URL, or two members share a URL
      */
-    public static Membership founding(Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, String token) {
+    public static Membership initial(Map<String, ? extends Collection<MemberUrl>> peerUrlsByName, String token) {
         if (peerUrlsByName.isEmpty()) {
             throw new IllegalArgumentException("a cluster needs at least one member");
         }
@@ -57,11 +57,11 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
             throw new IllegalArgumentException("two members cannot have the same peer URL: " + peerUrlsByName);
         }
         PSortedMap<MemberId, ClusterMember> members = TreePMap.empty();
-        for (var founder : peerUrlsByName.entrySet()) {
-            var id = MemberId.founding(founder.getValue(), token);
-            members = members.plus(id, ClusterMember.unstarted(id, founder.getKey(), List.copyOf(founder.getValue())));
+        for (var initialMember : peerUrlsByName.entrySet()) {
+            var id = MemberId.initial(initialMember.getValue(), token);
+            members = members.plus(id, ClusterMember.unstarted(id, initialMember.getKey(), List.copyOf(initialMember.getValue())));
         }
-        return new Membership(ClusterId.founding(members.keySet()), members, HashTreePSet.empty());
+        return new Membership(ClusterId.initial(members.keySet()), members, HashTreePSet.empty());
     }
 
     /** {@return the members, ascending by unsigned ID} */
@@ -92,13 +92,13 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
      */
     public Change add(MemberId id, List<MemberUrl> peerUrls) {
         if (removed.contains(id)) {
-            return new Change.Refused(Problem.ID_REMOVED);
+            return new Change.Rejected(Problem.ID_REMOVED);
         }
         if (byId.containsKey(id)) {
-            return new Change.Refused(Problem.ID_EXISTS);
+            return new Change.Rejected(Problem.ID_EXISTS);
         }
         if (isTaken(peerUrls, id)) {
-            return new Change.Refused(Problem.PEER_URL_EXISTS);
+            return new Change.Rejected(Problem.PEER_URL_EXISTS);
         }
         return with(ClusterMember.unstarted(id, "", peerUrls));
     }
@@ -110,11 +110,11 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
      */
     public Change addLearner(MemberId id, List<MemberUrl> peerUrls, int maxLearners) {
         if (byId.size() - voters().size() >= maxLearners) {
-            return new Change.Refused(Problem.TOO_MANY_LEARNERS);
+            return new Change.Rejected(Problem.TOO_MANY_LEARNERS);
         }
         Change added = add(id, peerUrls);
         return added instanceof Change.Done(Membership with)
-                ? with.standing(id, ClusterMember.Standing.LEARNER)
+                ? with.suffrage(id, ClusterMember.Suffrage.LEARNER)
                 : added;
     }
 
@@ -123,12 +123,12 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return ofPresent(
                 id,
                 member -> member.isLearner()
-                        ? standing(id, ClusterMember.Standing.VOTER)
-                        : new Change.Refused(Problem.NOT_LEARNER));
+                        ? suffrage(id, ClusterMember.Suffrage.VOTER)
+                        : new Change.Rejected(Problem.NOT_LEARNER));
     }
 
-    private Change standing(MemberId id, ClusterMember.Standing standing) {
-        return ofPresent(id, member -> with(member.withStanding(standing)));
+    private Change suffrage(MemberId id, ClusterMember.Suffrage suffrage) {
+        return ofPresent(id, member -> with(member.withSuffrage(suffrage)));
     }
 
     /** Removes a member. Its ID is never reused. */
@@ -136,7 +136,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return ofPresent(
                 id,
                 member -> voters().equals(List.of(member))
-                        ? new Change.Refused(Problem.LAST_MEMBER)
+                        ? new Change.Rejected(Problem.LAST_MEMBER)
                         : new Change.Done(new Membership(clusterId, byId.minus(id), removed.plus(id))));
     }
 
@@ -149,7 +149,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return ofPresent(
                 id,
                 member -> isTaken(peerUrls, id)
-                        ? new Change.Refused(Problem.PEER_URL_EXISTS)
+                        ? new Change.Rejected(Problem.PEER_URL_EXISTS)
                         : with(member.withPeerUrls(peerUrls)));
     }
 
@@ -162,7 +162,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return ofPresent(
                 id,
                 member -> hasOtherData(member, data)
-                        ? new Change.Refused(Problem.OTHER_DATA)
+                        ? new Change.Rejected(Problem.OTHER_DATA)
                         : with(member.withAttributes(name, clientUrls)
                                 .withData(data)
                                 .withCapacity(capacityBytes)));
@@ -173,15 +173,15 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         return ofPresent(
                 id,
                 member -> hasOtherData(member, data)
-                        ? new Change.Refused(Problem.OTHER_DATA)
+                        ? new Change.Rejected(Problem.OTHER_DATA)
                         : with(member.withData(data)));
     }
 
     private Change ofPresent(MemberId id, Function<ClusterMember, Change> change) {
         if (removed.contains(id)) {
-            return new Change.Refused(Problem.ID_REMOVED);
+            return new Change.Rejected(Problem.ID_REMOVED);
         }
-        return member(id).map(change).orElseGet(() -> new Change.Refused(Problem.ID_NOT_FOUND));
+        return member(id).map(change).orElseGet(() -> new Change.Rejected(Problem.ID_NOT_FOUND));
     }
 
     private static boolean hasOtherData(ClusterMember member, DataId data) {
@@ -218,7 +218,7 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     public sealed interface Change {
         record Done(Membership next) implements Change {}
 
-        record Refused(Problem problem) implements Change {}
+        record Rejected(Problem problem) implements Change {}
     }
 
     /** The reason a change is rejected. */

@@ -60,14 +60,14 @@ final class ConfigAssembly {
     private static Operation operation(FlagValues settings) throws ConfigException {
         return new Operation(
                 standardInput(settings),
-                settings.value(Flags.FAULT_INJECTION) ? NodeConfig.FaultOrders.TAKEN : NodeConfig.FaultOrders.REFUSED,
+                settings.value(Flags.FAULT_INJECTION) ? NodeConfig.FaultInjectionMode.ENABLED : NodeConfig.FaultInjectionMode.DISABLED,
                 LogAssembly.logging(settings));
     }
 
     private static StandardInput standardInput(FlagValues settings) {
         Path stayFile = settings.value(Flags.STAY_FILE);
         return settings.value(Flags.EXIT_ON_STDIN_CLOSE)
-                ? new StandardInput.EndsNode(isEmpty(stayFile) ? Optional.empty() : Optional.of(stayFile))
+                ? new StandardInput.ExitOnClose(isEmpty(stayFile) ? Optional.empty() : Optional.of(stayFile))
                 : new StandardInput.Ignored();
     }
 
@@ -173,12 +173,12 @@ final class ConfigAssembly {
                 isEmpty(dataDir) ? defaultDataDir(name) : dataDir,
                 isEmpty(walDir) ? Optional.empty() : Optional.of(walDir),
                 snapshotCount,
-                keptSnapshots(settings.value(Flags.MAX_SNAPSHOTS)),
+                retainedSnapshots(settings.value(Flags.MAX_SNAPSHOTS)),
                 isEmpty(initialSnapshot) ? Optional.empty() : Optional.of(initialSnapshot),
                 settings.value(Flags.FORCE_NEW_CLUSTER));
     }
 
-    private static int keptSnapshots(long maxSnapshots) {
+    private static int retainedSnapshots(long maxSnapshots) {
         return maxSnapshots == 0 ? Integer.MAX_VALUE : (int) Math.min(maxSnapshots, Integer.MAX_VALUE);
     }
 

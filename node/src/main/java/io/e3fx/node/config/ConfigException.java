@@ -30,7 +30,7 @@ public final class ConfigException extends Exception {
     }
 
     /** Creates an error for an invalid initial cluster, detected on a member's first start. */
-    static ConfigException founding(String message) {
+    static ConfigException bootstrap(String message) {
         return new ConfigException(message, STATUS_OTHER);
     }
 

@@ -1,6 +1,6 @@
 package io.e3fx.node.config;
 
-import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
+import io.e3fx.node.config.Flag.Treatment.OtherVersion;
 import io.e3fx.text.SimilarWord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -113,7 +113,7 @@ final class ConfigFile {
         for (var section : SECTIONS.entrySet()) {
             for (var inner : section.getValue().entrySet()) {
                 if (inner.getValue().name().equals(key)) {
-                    throw file.wrong(at, "%s belongs under %s, as %s".formatted(key, section.getKey(), inner.getKey()));
+                    throw file.errorAt(at, "%s belongs under %s, as %s".formatted(key, section.getKey(), inner.getKey()));
                 }
             }
         }
@@ -124,13 +124,13 @@ final class ConfigFile {
     }
 
     private ConfigException unknown(Node at, String key, Set<String> possible) {
-        return file.wrong(
+        return file.errorAt(
                 at, "unknown key " + FlagTexts.quote(key) + SimilarWord.hint(key, possible, UnaryOperator.identity()));
     }
 
     private void accept(Flag<?> flag, String key, NodeTuple entry) throws ConfigException {
         if (!seen.add(flag)) {
-            throw file.wrong(entry.getKeyNode(), key + " is specified twice");
+            throw file.errorAt(entry.getKeyNode(), key + " is specified twice");
         }
         Node value = entry.getValueNode();
         if (isMissing(value)) {
@@ -140,13 +140,13 @@ final class ConfigFile {
         try {
             settings = settings.plus(flag, text);
         } catch (InvalidValueException e) {
-            throw file.wrong(
+            throw file.errorAt(
                     value, "invalid value %s for %s: %s".formatted(FlagTexts.quote(text), key, e.getMessage()));
         }
     }
 
     private String flagText(Flag<?> flag, String key, Node value) throws ConfigException {
-        if (flag.treatment() instanceof OfAnotherVersion) {
+        if (flag.treatment() instanceof OtherVersion) {
             return ""; // The value is ignored, so any form is accepted.
         }
         return switch (flag.type().form()) {
@@ -178,14 +178,14 @@ final class ConfigFile {
         if (node instanceof MappingNode mapping) {
             return mapping.getValue();
         }
-        throw file.wrong(node, what + " must have the form 'key: value'");
+        throw file.errorAt(node, what + " must have the form 'key: value'");
     }
 
     private String text(Node node, String what) throws ConfigException {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        throw file.wrong(node, what + " must be a single value");
+        throw file.errorAt(node, what + " must be a single value");
     }
 
     /** Converts a YAML sequence to comma-separated flag text. */

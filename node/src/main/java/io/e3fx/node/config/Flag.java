@@ -35,10 +35,10 @@ record Flag<T>(String name, FlagType<T> type, String defaultText, Treatment trea
         record WithoutEffect(String reason) implements Treatment {}
 
         /** The flag belongs to an etcd version other than 3.4. Accepted with a warning and omitted from the help. */
-        record OfAnotherVersion() implements Treatment {}
+        record OtherVersion() implements Treatment {}
 
         /** The flag configures a missing feature that users may rely on. Rejected unless set to its default. */
-        record Refused(String reason) implements Treatment {}
+        record Rejected(String reason) implements Treatment {}
     }
 
     /** The sections of the help, in order. */

@@ -6,7 +6,7 @@ import static io.e3fx.node.config.Flag.Group.MEMBER;
 import static io.e3fx.node.config.Flag.Group.PROCESS;
 
 import io.e3fx.node.config.Flag.Group;
-import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
+import io.e3fx.node.config.Flag.Treatment.OtherVersion;
 import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.NodeConfig.LogLevel;
 import java.nio.file.Path;
@@ -221,7 +221,7 @@ final class Flags {
 
     /** The names to suggest for a mistyped flag. */
     static final List<String> NAMES = ALL.stream()
-            .filter(flag -> !(flag.treatment() instanceof OfAnotherVersion))
+            .filter(flag -> !(flag.treatment() instanceof OtherVersion))
             .<String>map(Flag::name)
             .toList();
 

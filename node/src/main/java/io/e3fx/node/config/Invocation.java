@@ -1,7 +1,7 @@
 package io.e3fx.node.config;
 
-import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
-import io.e3fx.node.config.Flag.Treatment.Refused;
+import io.e3fx.node.config.Flag.Treatment.OtherVersion;
+import io.e3fx.node.config.Flag.Treatment.Rejected;
 import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.nio.file.Path;
@@ -83,13 +83,13 @@ public sealed interface Invocation {
                 case Used _ -> {}
                 case WithoutEffect treatment ->
                     warnings.add("--" + flag.name() + " has no effect: " + treatment.reason() + ".");
-                case OfAnotherVersion _ ->
+                case OtherVersion _ ->
                     warnings.add("--" + flag.name()
                             + " has no effect: it configures an etcd feature that this member does not have.");
-                case Refused _
+                case Rejected _
                 when flag.equals(OtherFlags.DISCOVERY_ENDPOINTS) && !settings.isDefault(Flags.INITIAL_CLUSTER) ->
                     warnings.add("--" + flag.name() + " has no effect: --initial-cluster specifies the members.");
-                case Refused treatment -> {
+                case Rejected treatment -> {
                     if (!settings.isDefault(flag)) {
                         throw ConfigException.invalid(
                                 "--" + flag.name() + " cannot be used: " + treatment.reason() + ".");

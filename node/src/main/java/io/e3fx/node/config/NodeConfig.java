@@ -41,7 +41,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param dataDir may be relative and need not exist
      * @param walDir the Raft log directory, if it is outside the data directory
      * @param snapshotCount the number of entries between snapshots, at least 1
-     * @param keptSnapshots the number of snapshots to retain, at least 1
+     * @param retainedSnapshots the number of snapshots to retain, at least 1
      * @param initialSnapshot the snapshot file from which to bootstrap a new cluster
      * @param forcesNewCluster whether to turn the existing data into a single-member cluster
      */
@@ -49,7 +49,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             Path dataDir,
             Optional<Path> walDir,
             long snapshotCount,
-            int keptSnapshots,
+            int retainedSnapshots,
             Optional<Path> initialSnapshot,
             boolean forcesNewCluster) {}
 
@@ -185,14 +185,14 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * Process settings.
      *
      * @param standardInput whether the process exits when standard input closes
-     * @param faultOrders whether fault injection is allowed
+     * @param faultInjection whether fault injection is allowed
      */
-    public record Operation(StandardInput standardInput, FaultOrders faultOrders, Logging logging) {}
+    public record Operation(StandardInput standardInput, FaultInjectionMode faultInjection, Logging logging) {}
 
     /** Whether faults may be injected. */
-    public enum FaultOrders {
-        TAKEN,
-        REFUSED
+    public enum FaultInjectionMode {
+        ENABLED,
+        DISABLED
     }
 
     /**
@@ -244,6 +244,6 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
          *
          * @param unless the node keeps running while this file exists
          */
-        record EndsNode(Optional<Path> unless) implements StandardInput {}
+        record ExitOnClose(Optional<Path> unless) implements StandardInput {}
     }
 }

@@ -1,7 +1,7 @@
 package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Treatment;
-import io.e3fx.node.config.Flag.Treatment.Refused;
+import io.e3fx.node.config.Flag.Treatment.Rejected;
 import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.util.List;
 
@@ -15,9 +15,9 @@ final class OtherFlags {
     private static final Treatment PEER_ADDRESS =
             new WithoutEffect("a peer's address is not verified against its certificate");
     private static final Treatment DISCOVERY =
-            new Refused("discovery is not supported in this version; specify the members with --initial-cluster");
+            new Rejected("discovery is not supported in this version; specify the members with --initial-cluster");
     private static final Treatment PROXY =
-            new Refused("proxy mode is not supported; every member accepts every request");
+            new Rejected("proxy mode is not supported; every member accepts every request");
     private static final Treatment FSYNC = new WithoutEffect("this member always fsyncs its log");
     private static final Treatment V2V3 = new WithoutEffect("v2 keys are never stored in the v3 store");
 

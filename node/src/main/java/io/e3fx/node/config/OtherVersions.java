@@ -1,6 +1,6 @@
 package io.e3fx.node.config;
 
-import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
+import io.e3fx.node.config.Flag.Treatment.OtherVersion;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,6 +43,6 @@ final class OtherVersions {
     private static Stream<Flag<?>> flags(String names, FlagType<String> type) {
         return names.lines()
                 .flatMap(line -> Stream.of(line.split(" ", -1)))
-                .map(name -> new Flag<>(name, type, "", new OfAnotherVersion()));
+                .map(name -> new Flag<>(name, type, "", new OtherVersion()));
     }
 }

@@ -35,7 +35,7 @@ final class TlsAssembly {
         var clients = new Clients(
                 certificates,
                 clientCa(settings),
-                given(settings.value(TlsFlags.CLIENT_CRL_FILE)).filter(_ -> certificates != Certificates.NOT_ASKED),
+                given(settings.value(TlsFlags.CLIENT_CRL_FILE)).filter(_ -> certificates != Certificates.NOT_REQUESTED),
                 hostnames.isEmpty() ? new AllowedName.Any() : new AllowedName.Hostname(hostnames));
         return Optional.of(
                 new TlsSettings(certificate, key, clients, settings.value(TlsFlags.CIPHER_SUITES), versions(settings)));
@@ -56,7 +56,7 @@ final class TlsAssembly {
                 "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
                         .formatted(secure.get().text().substring("https://".length())));
         if (own.isPresent()
-                && (peerCertificates(settings) != Certificates.NOT_ASKED
+                && (peerCertificates(settings) != Certificates.NOT_REQUESTED
                         || !(allowedPeer(settings) instanceof AllowedName.Any))) {
             throw ConfigException.invalid(
                     "--peer-auto-tls cannot authenticate members; set --peer-cert-file and --peer-key-file.");
@@ -142,7 +142,7 @@ final class TlsAssembly {
         if (settings.isDefault(TlsFlags.PEER_CLIENT_CERT_FILE) != settings.isDefault(TlsFlags.PEER_CLIENT_KEY_FILE)) {
             warnings.add("--peer-client-cert-file and --peer-client-key-file are ignored unless both are given.");
         }
-        if (clientCertificates(settings) == Certificates.NOT_ASKED) {
+        if (clientCertificates(settings) == Certificates.NOT_REQUESTED) {
             for (Flag<?> flag : List.of(TlsFlags.CLIENT_CRL_FILE, TlsFlags.CLIENT_CERT_ALLOWED_HOSTNAME)) {
                 if (!settings.isDefault(flag)) {
                     warnings.add("--%s has no effect: client certificates are not requested without --client-cert-auth."
@@ -205,11 +205,11 @@ final class TlsAssembly {
     }
 
     private static Certificates clientCertificates(FlagValues settings) {
-        return settings.value(TlsFlags.CLIENT_CERT_AUTH) ? Certificates.NAMES_USER : ofAuthorities(clientCa(settings));
+        return settings.value(TlsFlags.CLIENT_CERT_AUTH) ? Certificates.NAMES_USER : requiredWithCa(clientCa(settings));
     }
 
     private static Certificates peerCertificates(FlagValues settings) {
-        return settings.value(TlsFlags.PEER_CLIENT_CERT_AUTH) ? Certificates.REQUIRED : ofAuthorities(peerCa(settings));
+        return settings.value(TlsFlags.PEER_CLIENT_CERT_AUTH) ? Certificates.REQUIRED : requiredWithCa(peerCa(settings));
     }
 
     private static Optional<Path> clientCa(FlagValues settings) {
@@ -221,8 +221,8 @@ final class TlsAssembly {
                 .or(() -> given(settings.value(TlsFlags.PEER_CA_FILE)));
     }
 
-    private static Certificates ofAuthorities(Optional<Path> authorities) {
-        return authorities.isPresent() ? Certificates.REQUIRED : Certificates.NOT_ASKED;
+    private static Certificates requiredWithCa(Optional<Path> caFile) {
+        return caFile.isPresent() ? Certificates.REQUIRED : Certificates.NOT_REQUESTED;
     }
 
     private static boolean isGiven(Path path) {

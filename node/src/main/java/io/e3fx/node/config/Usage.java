@@ -2,7 +2,7 @@ package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Group;
 import io.e3fx.node.config.Flag.Treatment;
-import io.e3fx.node.config.Flag.Treatment.Refused;
+import io.e3fx.node.config.Flag.Treatment.Rejected;
 import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 
@@ -34,7 +34,7 @@ public final class Usage {
             }
         }
         appendNames(help, "Accepted with a warning, but ignored", WithoutEffect.class);
-        appendNames(help, "Rejected unless set to their default", Refused.class);
+        appendNames(help, "Rejected unless set to their default", Rejected.class);
         return help.append('\n')
                 .append("Flags take one or two dashes, as '--flag value' or '--flag=value'; a boolean flag"
                         + " needs no value.\n")

@@ -77,7 +77,7 @@ final class YamlNodes {
     }
 
     /** Creates an error that includes the node's line number. */
-    ConfigException wrong(Node node, String message) {
+    ConfigException errorAt(Node node, String message) {
         return invalid(path, line(node.getStartMark()) + message);
     }
 

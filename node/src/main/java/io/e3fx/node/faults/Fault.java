@@ -18,7 +18,7 @@ public record Fault(Optional<MemberId> peer, Set<Direction> directions, Effect e
         }
     }
 
-    boolean concerns(Optional<MemberId> other, Direction direction) {
+    boolean appliesTo(Optional<MemberId> other, Direction direction) {
         return directions.contains(direction) && (peer.isEmpty() || peer.equals(other));
     }
 }

@@ -13,10 +13,10 @@ import java.util.function.LongSupplier;
  */
 public final class Faults {
     /** The maximum number of active faults; every message is checked against all of them. */
-    public static final int MOST = 64;
+    public static final int MAX_ACTIVE = 64;
 
     /** The maximum duration of a fault. */
-    public static final Duration LONGEST = Duration.ofHours(1);
+    public static final Duration MAX_DURATION = Duration.ofHours(1);
 
     private record Timed(Fault fault, long endNanos) {}
 
@@ -34,20 +34,20 @@ public final class Faults {
     /**
      * Activates a fault, or resets its duration if it is already active.
      *
-     * @param lasting positive, at most {@link #LONGEST}
-     * @return false if {@link #MOST} faults are already active
+     * @param duration positive, at most {@link #MAX_DURATION}
+     * @return false if {@link #MAX_ACTIVE} faults are already active
      * @throws IllegalArgumentException if the duration is out of range
      */
-    public synchronized boolean begin(Fault fault, Duration lasting) {
-        if (!lasting.isPositive() || lasting.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("invalid fault duration: " + lasting);
+    public synchronized boolean begin(Fault fault, Duration duration) {
+        if (!duration.isPositive() || duration.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException("invalid fault duration: " + duration);
         }
-        List<Timed> next = new ArrayList<>(inForce());
+        List<Timed> next = new ArrayList<>(unexpired());
         next.removeIf(timed -> timed.fault().equals(fault));
-        if (next.size() == MOST) {
+        if (next.size() == MAX_ACTIVE) {
             return false;
         }
-        next.add(new Timed(fault, nanoTime.getAsLong() + lasting.toNanos()));
+        next.add(new Timed(fault, nanoTime.getAsLong() + duration.toNanos()));
         faults = List.copyOf(next);
         return true;
     }
@@ -60,7 +60,7 @@ public final class Faults {
     /** Returns the active faults, oldest first. */
     public List<Active> active() {
         long now = nanoTime.getAsLong();
-        return inForce().stream()
+        return unexpired().stream()
                 .map(timed -> new Active(timed.fault(), Duration.ofNanos(timed.endNanos() - now)))
                 .toList();
     }
@@ -75,9 +75,9 @@ public final class Faults {
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        List<Effect> effects = inForce().stream()
+        List<Effect> effects = unexpired().stream()
                 .map(Timed::fault)
-                .filter(fault -> fault.concerns(peer, direction))
+                .filter(fault -> fault.appliesTo(peer, direction))
                 .map(Fault::effect)
                 .toList();
         Optional<Effect> refuse =
@@ -97,7 +97,7 @@ public final class Faults {
         return sum.isZero() ? Optional.empty() : Optional.of(new Effect.Delay(sum));
     }
 
-    private List<Timed> inForce() {
+    private List<Timed> unexpired() {
         long now = nanoTime.getAsLong();
         return faults.stream().filter(timed -> timed.endNanos() - now > 0).toList();
     }

@@ -7,23 +7,23 @@ import java.time.InstantSource;
 /** A wall clock with an adjustable skew. Does not affect monotonic time. Thread-safe. */
 public final class ShiftedClock implements InstantSource {
     /** The maximum skew in either direction. */
-    public static final Duration MOST = Duration.ofDays(366);
+    public static final Duration MAX_SHIFT = Duration.ofDays(366);
 
-    private final InstantSource right;
+    private final InstantSource base;
     private volatile Duration shift = Duration.ZERO;
 
     /** Starts with no skew. */
-    public ShiftedClock(InstantSource right) {
-        this.right = right;
+    public ShiftedClock(InstantSource base) {
+        this.base = base;
     }
 
     /**
      * Sets the skew; zero removes it.
      *
-     * @throws IllegalArgumentException if the skew exceeds {@link #MOST}
+     * @throws IllegalArgumentException if the skew exceeds {@link #MAX_SHIFT}
      */
     public void shiftBy(Duration by) {
-        if (by.abs().compareTo(MOST) > 0) {
+        if (by.abs().compareTo(MAX_SHIFT) > 0) {
             throw new IllegalArgumentException("invalid clock skew: " + by);
         }
         shift = by;
@@ -36,6 +36,6 @@ public final class ShiftedClock implements InstantSource {
 
     @Override
     public Instant instant() {
-        return right.instant().plus(shift);
+        return base.instant().plus(shift);
     }
 }

@@ -20,28 +20,28 @@ import java.util.function.LongSupplier;
  */
 final class Deadlines {
     /** The clock is read twice a second, so a longer gap was a pause of this process. */
-    static final Duration MOST_GAP = Duration.ofSeconds(2);
+    static final Duration MAX_GAP = Duration.ofSeconds(2);
 
     /**
      * The maximum number of leases revoked per batch. Matches etcd's rate limit, so that other requests are not
      * starved.
      */
-    static final int PORTION_LEASES = 500;
+    static final int MAX_BATCH_LEASES = 500;
 
     /** A batch is closed once it reaches this many keys, because each key takes about 10 µs on the apply thread. */
-    static final int PORTION_KEYS = 2000;
+    static final int MAX_BATCH_KEYS = 2000;
 
     private final LongSupplier nanoTime;
 
     // Guarded by this.
     private final Map<Long, Deadline> byLease = new HashMap<>();
     private long seenStarts;
-    private long lastLookNanos;
+    private long lastReadNanos;
     private long pausedNanos;
 
     Deadlines(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.lastLookNanos = nanoTime.getAsLong();
+        this.lastReadNanos = nanoTime.getAsLong();
     }
 
     private record Deadline(long start, long endNanos, Phase phase) {}
@@ -49,7 +49,7 @@ final class Deadlines {
     private enum Phase {
         RUNNING,
         /** Expired; the revocation may be in progress. */
-        OVER
+        EXPIRED
     }
 
     /** Starts the timers of new leases and drops those of revoked leases. */
@@ -80,15 +80,15 @@ final class Deadlines {
     }
 
     /** Returns the remaining TTL, which is never negative. */
-    synchronized Duration left(V3Leases leases, V3Lease lease) {
+    synchronized Duration remaining(V3Leases leases, V3Lease lease) {
         long now = now();
         return Duration.ofNanos(Math.max(0, current(leases, lease, now).endNanos() - now));
     }
 
     /** Returns a batch of expired leases, and marks them so that they can no longer be renewed. */
-    synchronized List<V3Leases.Run> over(V3Leases leases) {
+    synchronized List<V3Leases.Run> expired(V3Leases leases) {
         long now = now();
-        List<V3Leases.Run> over = new ArrayList<>();
+        List<V3Leases.Run> expired = new ArrayList<>();
         int keys = 0;
         for (Map.Entry<Long, Deadline> entry : byLease.entrySet()) {
             Deadline deadline = entry.getValue();
@@ -99,14 +99,14 @@ final class Deadlines {
             if (lease.isEmpty()) {
                 continue;
             }
-            over.add(new V3Leases.Run(entry.getKey(), deadline.start()));
-            entry.setValue(new Deadline(deadline.start(), deadline.endNanos(), Phase.OVER));
+            expired.add(new V3Leases.Run(entry.getKey(), deadline.start()));
+            entry.setValue(new Deadline(deadline.start(), deadline.endNanos(), Phase.EXPIRED));
             keys += lease.get().keys().size();
-            if (over.size() >= PORTION_LEASES || keys >= PORTION_KEYS) {
+            if (expired.size() >= MAX_BATCH_LEASES || keys >= MAX_BATCH_KEYS) {
                 break;
             }
         }
-        return over;
+        return expired;
     }
 
     /**
@@ -123,7 +123,7 @@ final class Deadlines {
                 due.add(new V3Leases.Checkpoint(new V3Leases.Run(lease.id(), leases.start(lease)), leftSeconds));
                 selected.accept(lease.id());
             }
-            if (due.size() >= PORTION_LEASES) {
+            if (due.size() >= MAX_BATCH_LEASES) {
                 break;
             }
         }
@@ -150,8 +150,8 @@ final class Deadlines {
 
     private long now() {
         long now = nanoTime.getAsLong();
-        pausedNanos += Math.max(0, now - lastLookNanos - MOST_GAP.toNanos());
-        lastLookNanos = now;
+        pausedNanos += Math.max(0, now - lastReadNanos - MAX_GAP.toNanos());
+        lastReadNanos = now;
         return now - pausedNanos;
     }
 }

@@ -81,9 +81,9 @@ public final class Lessor implements LeaseTimes {
             begin(leadership.raftTerm(), leases);
             return;
         }
-        List<V3Leases.Run> over = deadlines.over(leases);
-        if (!over.isEmpty()) {
-            proposed = propose(new V3Request.LeaseExpire(over));
+        List<V3Leases.Run> expired = deadlines.expired(leases);
+        if (!expired.isEmpty()) {
+            proposed = propose(new V3Request.LeaseExpire(expired));
         }
     }
 
@@ -124,7 +124,7 @@ public final class Lessor implements LeaseTimes {
     }
 
     private CompletableFuture<? extends Consensus.Committed<?>> propose(V3Request<V3Response.Done> request) {
-        return consensus.propose(new Command.OfV3<>(request, clock.instant()));
+        return consensus.propose(new Command.V3Operation<>(request, clock.instant()));
     }
 
     @Override
@@ -165,9 +165,9 @@ public final class Lessor implements LeaseTimes {
     }
 
     @Override
-    public CompletableFuture<Optional<Duration>> left(long id) {
+    public CompletableFuture<Optional<Duration>> remaining(long id) {
         return leases().thenApply(leases ->
-                Optional.ofNullable(leases.byId().get(id)).map(lease -> deadlines.left(leases, lease)));
+                Optional.ofNullable(leases.byId().get(id)).map(lease -> deadlines.remaining(leases, lease)));
     }
 
     /** Returns all leases granted before this call, after confirming that no other member is tracking their TTLs. */

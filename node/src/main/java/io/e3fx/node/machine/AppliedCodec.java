@@ -72,7 +72,7 @@ public final class AppliedCodec {
      *
      * @param heap the available memory, which is checked before the keys are read
      * @throws CorruptDataException if the input is not a complete snapshot in a supported format
-     * @throws NoRoomException if the keys do not fit in the heap
+     * @throws InsufficientHeapException if the keys do not fit in the heap
      * @throws IOException if {@code source} cannot be read
      */
     public static Applied read(InputStream source, Heap heap) throws IOException {

@@ -103,12 +103,12 @@ public final class BatchCodec {
         out.tag(tagOf(command));
         out.instant(command.acceptedAt());
         switch (command) {
-            case Command.OfKey(var change, var _) -> KeyCommandCodec.write(out, change);
-            case Command.OfV3<?>(var request, var caller, var _) -> {
+            case Command.V2Write(var change, var _) -> KeyCommandCodec.write(out, change);
+            case Command.V3Operation<?>(var request, var caller, var _) -> {
                 V3AuthCodec.write(out, caller);
                 V3RequestCodec.write(out, request);
             }
-            case Command.OfV3Auth(var change, var caller, var _) -> {
+            case Command.ChangeV3Auth(var change, var caller, var _) -> {
                 V3AuthCodec.write(out, caller);
                 V3AuthCodec.write(out, change);
             }
@@ -149,7 +149,7 @@ public final class BatchCodec {
 
     private static int tagOf(Command<?> command) {
         return switch (command) {
-            case Command.OfKey(var change, var _) -> KeyCommandCodec.tagOf(change);
+            case Command.V2Write(var change, var _) -> KeyCommandCodec.tagOf(change);
             case Command.Expire _ -> EXPIRE;
             case Command.Barrier _ -> BARRIER;
             case Command.Publish _ -> PUBLISH;
@@ -160,8 +160,8 @@ public final class BatchCodec {
             case Command.RemoveMember _ -> REMOVE_MEMBER;
             case Command.AdmitMember _ -> ADMIT_MEMBER;
             case Command.RaiseFormat _ -> RAISE_FORMAT;
-            case Command.OfV3<?> _ -> V3;
-            case Command.OfV3Auth _ -> V3_AUTH;
+            case Command.V3Operation<?> _ -> V3;
+            case Command.ChangeV3Auth _ -> V3_AUTH;
             case Command.AddLearner _ -> command.needsFormatThree() ? ADD_LEARNER_WITH_LIMIT : ADD_LEARNER;
             case Command.PromoteMember _ -> PROMOTE_MEMBER;
         };
@@ -171,7 +171,7 @@ public final class BatchCodec {
         int tag = in.tag();
         Instant at = in.instant();
         if (KeyCommandCodec.reads(tag)) {
-            return new Command.OfKey(KeyCommandCodec.read(tag, in), at);
+            return new Command.V2Write(KeyCommandCodec.read(tag, in), at);
         }
         return switch (tag) {
             case EXPIRE -> new Command.Expire(at);
@@ -187,11 +187,11 @@ public final class BatchCodec {
             case ADMIT_MEMBER -> new Command.AdmitMember(new MemberId(in.number()), new DataId(in.number()), at);
             case V3 -> {
                 Caller caller = V3AuthCodec.readCaller(in);
-                yield new Command.OfV3<>(V3RequestCodec.read(in), caller, at);
+                yield new Command.V3Operation<>(V3RequestCodec.read(in), caller, at);
             }
             case V3_AUTH -> {
                 Caller caller = V3AuthCodec.readCaller(in);
-                yield new Command.OfV3Auth(V3AuthCodec.readCommand(in), caller, at);
+                yield new Command.ChangeV3Auth(V3AuthCodec.readCommand(in), caller, at);
             }
             case ADD_LEARNER -> new Command.AddLearner(new MemberId(in.number()), readPeerUrls(in), at);
             case ADD_LEARNER_WITH_LIMIT ->

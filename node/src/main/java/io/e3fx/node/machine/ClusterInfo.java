@@ -1,7 +1,7 @@
 package io.e3fx.node.machine;
 
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
 import java.util.Map;
@@ -14,13 +14,13 @@ import java.util.Set;
  * @param membership the members as of {@code raftIndex}
  * @param raftIndex the last applied log index
  * @param voters the voters known to this member
- * @param met the data directory IDs that initial members presented before the cluster registered them; a member that
+ * @param seenDataIds the data directory IDs that initial members presented before the cluster registered them; a member that
  *     presents a different ID has lost its votes
  */
 public record ClusterInfo(
-        Founders founders, Membership membership, long raftIndex, Set<MemberId> voters, Map<MemberId, DataId> met) {
+        InitialMembers initialMembers, Membership membership, long raftIndex, Set<MemberId> voters, Map<MemberId, DataId> seenDataIds) {
     public ClusterInfo {
         voters = Set.copyOf(voters);
-        met = Map.copyOf(met);
+        seenDataIds = Map.copyOf(seenDataIds);
     }
 }

@@ -2,7 +2,7 @@ package io.e3fx.node.machine;
 
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -26,7 +26,7 @@ public final class ClusterInfoCodec {
     private static final int WITHOUT_LEARNERS = 2;
 
     /** The oldest version, which also lacks the data directory IDs from handshakes. */
-    private static final int BEFORE_MEETINGS = 1;
+    private static final int WITHOUT_DATA_IDS = 1;
 
     private ClusterInfoCodec() {}
 
@@ -36,13 +36,13 @@ public final class ClusterInfoCodec {
         try {
             boolean hasLearners = known.membership().members().stream().anyMatch(ClusterMember::isLearner);
             out.tag(hasLearners ? VERSION : WITHOUT_LEARNERS);
-            Founders founders = known.founders();
-            out.text(founders.token());
-            out.number(founders.peerUrlsByName().size());
-            for (Map.Entry<String, List<MemberUrl>> founder :
-                    founders.peerUrlsByName().entrySet()) {
-                out.text(founder.getKey());
-                out.urls(founder.getValue());
+            InitialMembers initialMembers = known.initialMembers();
+            out.text(initialMembers.token());
+            out.number(initialMembers.peerUrlsByName().size());
+            for (Map.Entry<String, List<MemberUrl>> initialMember :
+                    initialMembers.peerUrlsByName().entrySet()) {
+                out.text(initialMember.getKey());
+                out.urls(initialMember.getValue());
             }
             MembershipCodec.write(out, known.membership());
             out.number(known.raftIndex());
@@ -50,10 +50,10 @@ public final class ClusterInfoCodec {
             for (MemberId voter : known.voters().stream().sorted().toList()) {
                 out.number(voter.value());
             }
-            out.number(known.met().size());
-            for (MemberId member : known.met().keySet().stream().sorted().toList()) {
+            out.number(known.seenDataIds().size());
+            for (MemberId member : known.seenDataIds().keySet().stream().sorted().toList()) {
                 out.number(member.value());
-                out.number(known.met().getOrDefault(member, new DataId(0)).value());
+                out.number(known.seenDataIds().getOrDefault(member, new DataId(0)).value());
             }
             if (hasLearners) {
                 MembershipCodec.writeLearners(out, known.membership());
@@ -73,13 +73,13 @@ public final class ClusterInfoCodec {
         Decoder in = new Decoder(new ByteArrayInputStream(bytes));
         try {
             int version = in.tag();
-            if (version < BEFORE_MEETINGS || version > VERSION) {
+            if (version < WITHOUT_DATA_IDS || version > VERSION) {
                 throw new CorruptDataException("unsupported cluster info version " + version + ", expected " + VERSION);
             }
             String token = in.text();
             SortedMap<String, List<MemberUrl>> peerUrlsByName = new TreeMap<>();
-            int founders = in.count();
-            for (int i = 0; i < founders; i++) {
+            int initialMembers = in.count();
+            for (int i = 0; i < initialMembers; i++) {
                 peerUrlsByName.put(in.text(), in.urls());
             }
             Membership membership = MembershipCodec.read(in);
@@ -89,16 +89,16 @@ public final class ClusterInfoCodec {
             for (int i = 0; i < votes; i++) {
                 voters.add(new MemberId(in.number()));
             }
-            Map<MemberId, DataId> met = new HashMap<>();
-            int meetings = version == BEFORE_MEETINGS ? 0 : in.count();
-            for (int i = 0; i < meetings; i++) {
-                met.put(new MemberId(in.number()), new DataId(in.number()));
+            Map<MemberId, DataId> seenDataIds = new HashMap<>();
+            int seenCount = version == WITHOUT_DATA_IDS ? 0 : in.count();
+            for (int i = 0; i < seenCount; i++) {
+                seenDataIds.put(new MemberId(in.number()), new DataId(in.number()));
             }
             if (version == VERSION) {
                 membership = MembershipCodec.readLearners(in, membership);
             }
             in.end();
-            return new ClusterInfo(new Founders(token, peerUrlsByName), membership, raftIndex, voters, met);
+            return new ClusterInfo(new InitialMembers(token, peerUrlsByName), membership, raftIndex, voters, seenDataIds);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptDataException("invalid cluster info", e);
         }

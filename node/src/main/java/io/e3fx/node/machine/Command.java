@@ -29,9 +29,9 @@ public sealed interface Command<R> {
     /** Returns the approximate payload size, excluding a fixed overhead of a few hundred bytes. */
     default int bytes() {
         return switch (this) {
-            case OfKey(var change, var _) -> change.bytes();
-            case OfV3<?>(var request, var _, var _) -> request.bytes();
-            case OfV3Auth(var change, var _, var _) -> change.bytes();
+            case V2Write(var change, var _) -> change.bytes();
+            case V3Operation<?>(var request, var _, var _) -> request.bytes();
+            case ChangeV3Auth(var change, var _, var _) -> change.bytes();
             case ChangeAuth(var change, var _) -> change.textLength();
             case AddMember add -> bytes(add.peerUrls());
             case AddLearner add -> bytes(add.peerUrls());
@@ -54,40 +54,40 @@ public sealed interface Command<R> {
     /** Whether it raises the cluster to {@link DataFormat#THREE}, and so may be proposed only if all members know that. */
     default boolean needsFormatThree() {
         return (this instanceof AddLearner add && add.maxLearners() != 1)
-                || (this instanceof OfV3<?> v3 && v3.request() instanceof V3Request.LeaseCheckpoint);
+                || (this instanceof V3Operation<?> v3 && v3.request() instanceof V3Request.LeaseCheckpoint);
     }
 
     /** The result of a command that returns no value. */
-    record Noted() {}
+    record NoResult() {}
 
     /** A v2 key write. */
-    record OfKey(KeyCommand change, Instant acceptedAt) implements Command<KeyOutcome> {}
+    record V2Write(KeyCommand change, Instant acceptedAt) implements Command<KeyOutcome> {}
 
     /**
      * A v3 store request. Requires {@link DataFormat#TWO}.
      *
      * @param caller the user, whose permissions are checked when the command is applied
      */
-    record OfV3<R extends V3Response>(V3Request<R> request, Caller caller, Instant acceptedAt)
+    record V3Operation<R extends V3Response>(V3Request<R> request, Caller caller, Instant acceptedAt)
             implements Command<V3Outcome<R>> {
         /** Creates an internal request of a member. Must not be used for client requests. */
-        public OfV3(V3Request<R> request, Instant acceptedAt) {
+        public V3Operation(V3Request<R> request, Instant acceptedAt) {
             this(request, new Caller.Member(), acceptedAt);
         }
     }
 
     /** A change to v3 users or roles. Requires {@link DataFormat#TWO}. */
-    record OfV3Auth(V3AuthChange change, Caller caller, Instant acceptedAt)
+    record ChangeV3Auth(V3AuthChange change, Caller caller, Instant acceptedAt)
             implements Command<V3Outcome<V3Response.Done>> {}
 
     /** Deletes all v2 keys that have expired by {@code acceptedAt}. */
-    record Expire(Instant acceptedAt) implements Command<Noted> {}
+    record Expire(Instant acceptedAt) implements Command<NoResult> {}
 
     /**
      * A no-op. Once a member has applied a barrier, it has applied every entry committed before the barrier was
      * proposed.
      */
-    record Barrier(Instant acceptedAt) implements Command<Noted> {}
+    record Barrier(Instant acceptedAt) implements Command<NoResult> {}
 
     /** Publishes a member's name, client URLs and data directory ID. Each member proposes this on startup. */
     record Publish(
@@ -110,20 +110,20 @@ public sealed interface Command<R> {
     record ChangeAuth(V2AuthChange change, Instant acceptedAt) implements Command<AuthOutcome> {}
 
     /** A membership change; see {@link MembershipChanges}. */
-    sealed interface OfMembers extends Command<Optional<Membership.Problem>> {
+    sealed interface MemberChange extends Command<Optional<Membership.Problem>> {
         /** The member that is added, moved, promoted or removed. */
         MemberId member();
     }
 
     /** Adds a member that has not started yet. */
-    record AddMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
+    record AddMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements MemberChange {
         public AddMember {
             peerUrls = List.copyOf(peerUrls);
         }
     }
 
     /** Changes a member's peer URLs. */
-    record MoveMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements OfMembers {
+    record MoveMember(MemberId member, List<MemberUrl> peerUrls, Instant acceptedAt) implements MemberChange {
         public MoveMember {
             peerUrls = List.copyOf(peerUrls);
         }
@@ -135,7 +135,7 @@ public sealed interface Command<R> {
      * @param maxLearners the proposing member's limit; a value other than 1 requires {@link DataFormat#THREE}
      */
     record AddLearner(MemberId member, List<MemberUrl> peerUrls, int maxLearners, Instant acceptedAt)
-            implements OfMembers {
+            implements MemberChange {
         public AddLearner {
             peerUrls = List.copyOf(peerUrls);
             if (maxLearners < 0) {
@@ -150,18 +150,18 @@ public sealed interface Command<R> {
     }
 
     /** Promotes a learner to a voter. Requires data format 2. */
-    record PromoteMember(MemberId member, Instant acceptedAt) implements OfMembers {}
+    record PromoteMember(MemberId member, Instant acceptedAt) implements MemberChange {}
 
     /** Removes a member permanently. */
-    record RemoveMember(MemberId member, Instant acceptedAt) implements OfMembers {}
+    record RemoveMember(MemberId member, Instant acceptedAt) implements MemberChange {}
 
     /** Registers the current data directory of an added member. The leader proposes this before the member may vote. */
     record AdmitMember(MemberId member, DataId data, Instant acceptedAt)
             implements Command<Optional<Membership.Problem>> {}
 
     /** Sets the cluster version, unless it is already set. Proposed by the leader. */
-    record DecideClusterVersion(String version, Instant acceptedAt) implements Command<Noted> {}
+    record DecideClusterVersion(String version, Instant acceptedAt) implements Command<NoResult> {}
 
     /** Upgrades the log and snapshot format, once all members support it. The format is never downgraded. */
-    record RaiseFormat(DataFormat format, Instant acceptedAt) implements Command<Noted> {}
+    record RaiseFormat(DataFormat format, Instant acceptedAt) implements Command<NoResult> {}
 }

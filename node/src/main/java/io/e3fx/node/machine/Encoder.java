@@ -16,7 +16,7 @@ final class Encoder {
     private final OutputStream out;
 
     /** Values are copied through this buffer, so a large value is never duplicated in memory. */
-    private final byte[] piece = new byte[4096];
+    private final byte[] buffer = new byte[4096];
 
     Encoder(OutputStream out) {
         this.out = out;
@@ -55,10 +55,10 @@ final class Encoder {
 
     private void bytes(int length, Source source) throws IOException {
         number(length);
-        for (int from = 0; from < length; from += piece.length) {
-            int some = Math.min(piece.length, length - from);
-            source.copyTo(from, piece, 0, some);
-            out.write(piece, 0, some);
+        for (int from = 0; from < length; from += buffer.length) {
+            int chunkLength = Math.min(buffer.length, length - from);
+            source.copyTo(from, buffer, 0, chunkLength);
+            out.write(buffer, 0, chunkLength);
         }
     }
 

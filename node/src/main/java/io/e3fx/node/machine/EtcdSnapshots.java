@@ -124,7 +124,7 @@ public final class EtcdSnapshots {
     /**
      * The first state of a cluster that is bootstrapped from a snapshot.
      *
-     * @throws NoRoomException if the data does not fit into the heap
+     * @throws InsufficientHeapException if the data does not fit into the heap
      * @throws IOException if the file is corrupt
      */
     public static State read(SnapshotFile file, Membership members, Heap heap)
@@ -155,7 +155,7 @@ public final class EtcdSnapshots {
                 members,
                 Optional.empty(),
                 TreePMap.empty(),
-                State.founding(members).v2(),
+                State.initial(members).v2(),
                 store,
                 auth(info.auth()));
     }

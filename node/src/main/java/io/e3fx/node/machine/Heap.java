@@ -12,7 +12,7 @@ public record Heap(long bytes) {
     private static final long SMALL_BYTES = 384L << 20;
 
     /** The minimum heap that the program itself needs. */
-    private static final long LEAST_BYTES = 48L << 20;
+    private static final long MIN_BYTES = 48L << 20;
 
     /** The limit for any heap size, because a JSON request and its log entry must each fit in an array. */
     public static final int MAX_REQUEST_BYTES = 512 << 20;
@@ -27,7 +27,7 @@ public record Heap(long bytes) {
     }
 
     /** How many bytes of keys this member can hold: a quarter of the first 384 MiB and two fifths of the rest. */
-    public long roomForKeys() {
+    public long keyCapacityBytes() {
         return Math.min(bytes, SMALL_BYTES) / 4 + Math.max(0, bytes - SMALL_BYTES) / 5 * 2;
     }
 
@@ -37,22 +37,22 @@ public record Heap(long bytes) {
      */
     public int maxRequestBytes() {
         return Math.clamp(
-                (bytes - LEAST_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
+                (bytes - MIN_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
     }
 
     /** The {@code -Xmx} in MiB that supports requests of this size; an eighth is added for what the garbage collector reserves. */
     public static long xmxMebibytesFor(int requestBytes) {
-        return mebibytes((LEAST_BYTES + (long) HEAP_BYTES_PER_REQUEST_BYTE * requestBytes) / 8 * 9);
+        return mebibytes((MIN_BYTES + (long) HEAP_BYTES_PER_REQUEST_BYTE * requestBytes) / 8 * 9);
     }
 
     /**
      * Checks that the heap is large enough to run a member.
      *
-     * @throws NoRoomException with a one-line message if it is too small
+     * @throws InsufficientHeapException with a one-line message if it is too small
      */
-    public void checkForStart() throws NoRoomException {
-        if (bytes < LEAST_BYTES) {
-            throw new NoRoomException(
+    public void checkForStart() throws InsufficientHeapException {
+        if (bytes < MIN_BYTES) {
+            throw new InsufficientHeapException(
                     "a heap of " + mebibytes(bytes) + " MiB is too small for a member: start it with -Xmx64m or more");
         }
     }
@@ -61,18 +61,18 @@ public record Heap(long bytes) {
      * Checks that keys already accepted by the cluster fit in the heap. Up to half of the heap is safe, because the
      * cluster rejects further growth once this member has published its capacity.
      *
-     * @throws NoRoomException with a one-line message if the keys do not fit
+     * @throws InsufficientHeapException with a one-line message if the keys do not fit
      */
-    public void checkFor(long keyBytes) throws NoRoomException {
+    public void checkFor(long keyBytes) throws InsufficientHeapException {
         if (keyBytes > bytes / 2) {
-            throw new NoRoomException(
+            throw new InsufficientHeapException(
                     "the cluster's keys use " + mebibytes(keyBytes) + " MiB, too much for a heap of " + mebibytes(bytes)
                             + " MiB: start this member with -Xmx%1$dm or more, or a local cluster with 'e3fx up --memory %1$dm'"
                                     .formatted(mebibytes(4 * keyBytes)));
         }
     }
 
-    private static long mebibytes(long some) {
-        return Math.ceilDiv(some, 1L << 20);
+    private static long mebibytes(long byteCount) {
+        return Math.ceilDiv(byteCount, 1L << 20);
     }
 }

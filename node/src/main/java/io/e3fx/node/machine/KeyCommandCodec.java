@@ -117,8 +117,8 @@ final class KeyCommandCodec {
         };
     }
 
-    private static Content.OfFile readFileContent(Decoder in) throws IOException {
-        if (readContent(in) instanceof Content.OfFile content) {
+    private static Content.FileContent readFileContent(Decoder in) throws IOException {
+        if (readContent(in) instanceof Content.FileContent content) {
             return content;
         }
         throw new CorruptDataException("found a directory where a file is required");

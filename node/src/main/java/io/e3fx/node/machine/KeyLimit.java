@@ -4,7 +4,7 @@ import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.v2.Auth;
 import io.e3fx.node.v2.AuthOutcome;
-import io.e3fx.node.v2.AuthRefusal;
+import io.e3fx.node.v2.AuthRejection;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.KeyChange;
 import io.e3fx.node.v2.StoreError;
@@ -21,56 +21,56 @@ import java.util.Optional;
  */
 record KeyLimit(long bytes, Optional<ClusterMember> smallest) {
     /** The limit until a member has published its capacity; fits in the smallest supported heap. */
-    private static final long UNTOLD_BYTES = 16L << 20;
+    private static final long DEFAULT_BYTES = 16L << 20;
 
     /** The event history is limited to an eighth of the key limit. */
-    private static final int HISTORY_PART = 8;
+    private static final int HISTORY_DIVISOR = 8;
 
     /** Enough for a thousand events of typical size. */
-    private static final long MOST_HISTORY_BYTES = 64L << 20;
+    private static final long MAX_HISTORY_BYTES = 64L << 20;
 
     static KeyLimit of(Membership membership) {
         Optional<ClusterMember> smallest = membership.byId().values().stream()
                 .filter(member -> member.capacityBytes() > 0)
                 .min((one, other) -> Long.compare(one.capacityBytes(), other.capacityBytes()));
-        return new KeyLimit(smallest.map(ClusterMember::capacityBytes).orElse(UNTOLD_BYTES), smallest);
+        return new KeyLimit(smallest.map(ClusterMember::capacityBytes).orElse(DEFAULT_BYTES), smallest);
     }
 
     /** Returns the size limit of the event history. The newest event is retained regardless of its size. */
     long historyBytes() {
-        return Math.min(bytes / HISTORY_PART, MOST_HISTORY_BYTES);
+        return Math.min(bytes / HISTORY_DIVISOR, MAX_HISTORY_BYTES);
     }
 
     /**
      * Rejects a change that would grow the keys beyond the limit.
      *
-     * @param besideBytes the size of the users, roles and v3 store
+     * @param otherBytes the size of the users, roles and v3 store
      */
-    KeyChange checked(V2Store before, long besideBytes, KeyChange change) {
+    KeyChange checked(V2Store before, long otherBytes, KeyChange change) {
         return change instanceof KeyChange.Done(V2Store after, var _)
-                        && isTooMuch(before.bytes(), after.bytes(), besideBytes)
-                ? new KeyChange.Refused(new StoreError(
-                        V2ErrorCode.RAFT_INTERNAL, Bytes.of(noRoom("the keys", after.bytes() + besideBytes)), 0))
+                        && exceedsLimit(before.bytes(), after.bytes(), otherBytes)
+                ? new KeyChange.Rejected(new StoreError(
+                        V2ErrorCode.RAFT_INTERNAL, Bytes.of(noSpaceMessage("the keys", after.bytes() + otherBytes)), 0))
                 : change;
     }
 
     /** Rejects a change that would grow the users and roles beyond the limit. */
-    Auth.Transition checked(Auth before, long besideBytes, Auth.Transition transition) {
+    Auth.Transition checked(Auth before, long otherBytes, Auth.Transition transition) {
         long after = transition.next().bytes();
-        if (!isTooMuch(before.bytes(), after, besideBytes)) {
+        if (!exceedsLimit(before.bytes(), after, otherBytes)) {
             return transition;
         }
-        String message = noRoom("keys, users and roles", after + besideBytes);
-        return new Auth.Transition(before, 0, new AuthOutcome.Refused(new AuthRefusal.NoRoom(message)));
+        String message = noSpaceMessage("keys, users and roles", after + otherBytes);
+        return new Auth.Transition(before, 0, new AuthOutcome.Rejected(new AuthRejection.NoSpace(message)));
     }
 
-    private boolean isTooMuch(long before, long after, long beside) {
-        return after > before && after + beside > bytes;
+    private boolean exceedsLimit(long before, long after, long otherBytes) {
+        return after > before && after + otherBytes > bytes;
     }
 
-    private String noRoom(String what, long wantedBytes) {
-        String whose = smallest.map(member -> "member " + name(member)).orElse("a member");
-        return "etcdserver: no space: " + what + " would use " + wantedBytes + " bytes, but the heap of " + whose
+    private String noSpaceMessage(String what, long wantedBytes) {
+        String memberSuffix = smallest.map(member -> "member " + name(member)).orElse("a member");
+        return "etcdserver: no space: " + what + " would use " + wantedBytes + " bytes, but the heap of " + memberSuffix
                 + " limits them to " + bytes
                 + ": delete keys, or give the members more heap (e3fx up --memory, or -Xmx)";
     }

@@ -16,5 +16,5 @@ public interface MembershipChanges {
      *
      * @return the reason for rejection, or empty on success
      */
-    CompletableFuture<Optional<Membership.Problem>> request(Command.OfMembers change);
+    CompletableFuture<Optional<Membership.Problem>> request(Command.MemberChange change);
 }

@@ -52,7 +52,7 @@ final class MembershipCodec {
                             in.urls(),
                             readData(in),
                             in.number(),
-                            ClusterMember.Standing.VOTER));
+                            ClusterMember.Suffrage.VOTER));
         }
         PSet<MemberId> removed = HashTreePSet.empty();
         int removedCount = in.count();
@@ -78,7 +78,7 @@ final class MembershipCodec {
         for (int i = 0; i < count; i++) {
             MemberId id = new MemberId(in.number());
             ClusterMember member = membership.member(id).orElseThrow(() -> new CorruptDataException("unknown learner"));
-            members = members.plus(id, member.withStanding(ClusterMember.Standing.LEARNER));
+            members = members.plus(id, member.withSuffrage(ClusterMember.Suffrage.LEARNER));
         }
         return new Membership(membership.clusterId(), members, membership.removed());
     }

@@ -40,7 +40,7 @@ public record RaftDetails(Log log, Proposals proposals, long leaderChanges, List
      *
      * @param nextIndex the next entry to send
      * @param matchIndex the last entry known to match the leader's log
-     * @param sinceAnswer the time since the follower's last response
+     * @param sinceResponse the time since the follower's last response
      */
-    public record Follower(MemberId member, long nextIndex, long matchIndex, Duration sinceAnswer) {}
+    public record Follower(MemberId member, long nextIndex, long matchIndex, Duration sinceResponse) {}
 }

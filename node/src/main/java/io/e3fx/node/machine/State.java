@@ -43,10 +43,10 @@ public record State(
     /** The v2 keyspace, users and roles, and write counters. */
     public record V2(V2Store store, Auth auth, WriteCounts counts) {
         /** Advances the etcd index for writes outside the keyspace, each of which consumes an index. */
-        V2 withTaken(int indexes, WriteCounts next) {
+        V2 withIndexesConsumed(int indexes, WriteCounts next) {
             V2Store after = store;
             for (int i = 0; i < indexes; i++) {
-                after = after.withIndexTaken();
+                after = after.withIndexConsumed();
             }
             return new V2(after, auth, next);
         }
@@ -71,23 +71,23 @@ public record State(
     }
 
     /** Returns the state of a new cluster. As in etcd, each initial member consumes an index (case seed-transcript). */
-    public static State founding(Membership membership) {
-        int founders = membership.members().size();
+    public static State initial(Membership membership) {
+        int initialMembers = membership.members().size();
         V2 empty = new V2(V2Store.EMPTY, Auth.UNTOUCHED, WriteCounts.NONE);
         return new State(
                 DataFormat.ONE,
                 membership,
                 Optional.empty(),
                 TreePMap.empty(),
-                empty.withTaken(founders, WriteCounts.NONE.done(Action.CREATE, founders)),
+                empty.withIndexesConsumed(initialMembers, WriteCounts.NONE.done(Action.CREATE, initialMembers)),
                 V3Store.EMPTY,
                 AuthStore.EMPTY);
     }
 
     /** Returns the state of a new cluster with the same keys, users and roles, and no trace of the former members. */
-    public State refounded(Membership founders) {
-        V3Store kept = new V3Store(v3.keyspace(), v3.leases(), SpaceQuota.FREE);
-        return new State(format, founders, Optional.empty(), TreePMap.empty(), v2, kept, v3Auth);
+    public State forNewCluster(Membership initialMembers) {
+        V3Store retained = new V3Store(v3.keyspace(), v3.leases(), SpaceQuota.FREE);
+        return new State(format, initialMembers, Optional.empty(), TreePMap.empty(), v2, retained, v3Auth);
     }
 
     /** Identifies the last applied batch of a member. */
@@ -147,28 +147,28 @@ public record State(
     private Transition<?> transition(Command<?> command) {
         Instant now = command.acceptedAt();
         return switch (command) {
-            case Command.OfKey(var change, var _) ->
+            case Command.V2Write(var change, var _) ->
                 key(change.action(), v2.store().apply(change, now));
-            case Command.OfV3<?>(var request, var caller, var _) -> {
+            case Command.V3Operation<?>(var request, var caller, var _) -> {
                 V3Store.Transition<?> done = apply(request, caller);
                 yield new Transition<>(with(done.next(), v3Auth), done.outcome(), List.of());
             }
-            case Command.OfV3Auth(var change, var caller, var _) -> {
+            case Command.ChangeV3Auth(var change, var caller, var _) -> {
                 AuthStore.Transition done = v3Auth.apply(change, caller);
-                V3Outcome<V3Response.Done> outcome = done.refusal()
-                        .<V3Outcome<V3Response.Done>>map(V3Outcome.Refused::new)
-                        .orElse(new V3Outcome.Answered<>(new V3Response.Done(v3.revision())));
+                V3Outcome<V3Response.Done> outcome = done.rejection()
+                        .<V3Outcome<V3Response.Done>>map(V3Outcome.Rejected::new)
+                        .orElse(new V3Outcome.Succeeded<>(new V3Response.Done(v3.revision())));
                 yield new Transition<>(with(v3, done.next()), outcome, List.of());
             }
             case Command.Expire _ -> {
                 V2Store.Expired expired = v2.store().expire(now);
                 WriteCounts next =
                         v2.counts().done(Action.EXPIRE, expired.applied().size());
-                yield new Transition<>(with(expired.next(), next), new Command.Noted(), expired.applied());
+                yield new Transition<>(with(expired.next(), next), new Command.NoResult(), expired.applied());
             }
-            case Command.Barrier _ -> new Transition<>(this, new Command.Noted(), List.of());
-            case Command.Publish(var member, var name, var clientUrls, var data, long room, var _) ->
-                members(membership.publish(member, name, clientUrls, data, room), Action.SET);
+            case Command.Barrier _ -> new Transition<>(this, new Command.NoResult(), List.of());
+            case Command.Publish(var member, var name, var clientUrls, var data, long capacityBytes, var _) ->
+                members(membership.publish(member, name, clientUrls, data, capacityBytes), Action.SET);
             case Command.AddMember(var member, var peerUrls, var _) ->
                 members(membership.add(member, peerUrls), Action.CREATE);
             case Command.AddLearner(var member, var peerUrls, int maxLearners, var _) ->
@@ -182,10 +182,10 @@ public record State(
             case Command.AdmitMember(var member, var data, var _) -> members(membership.admit(member, data));
             case Command.ChangeAuth(var change, var _) -> auth(change);
             case Command.DecideClusterVersion _
-            when clusterVersion.isPresent() -> new Transition<>(this, new Command.Noted(), List.of());
+            when clusterVersion.isPresent() -> new Transition<>(this, new Command.NoResult(), List.of());
             case Command.DecideClusterVersion(var version, var _) -> decided(version);
             case Command.RaiseFormat(var wanted, var _) ->
-                new Transition<>(raised(wanted), new Command.Noted(), List.of());
+                new Transition<>(raised(wanted), new Command.NoResult(), List.of());
         };
     }
 
@@ -195,22 +195,22 @@ public record State(
 
     /** Applies a request if the caller's current permissions allow it. */
     private <R extends V3Response> V3Store.Transition<R> apply(V3Request<R> request, Caller caller) {
-        return v3Auth.refusal(caller, request, v3.leases())
-                .map(why -> new V3Store.Transition<R>(v3, new V3Outcome.Refused<>(why)))
+        return v3Auth.rejection(caller, request, v3.leases())
+                .map(reason -> new V3Store.Transition<R>(v3, new V3Outcome.Rejected<>(reason)))
                 .orElseGet(() -> V3Limit.of(this).apply(v3, request));
     }
 
     private Transition<KeyOutcome> key(Action action, KeyChange change) {
         WriteCounts counts = v2.counts();
-        long besideBytes = v2.auth().bytes() + v3.bytes();
-        return switch (KeyLimit.of(membership).checked(v2.store(), besideBytes, change)) {
+        long otherBytes = v2.auth().bytes() + v3.bytes();
+        return switch (KeyLimit.of(membership).checked(v2.store(), otherBytes, change)) {
             case KeyChange.Done(V2Store next, KeyChange.Applied applied) ->
                 new Transition<>(
                         with(next, counts.done(action)), new KeyOutcome.Done(applied.event()), List.of(applied));
-            case KeyChange.Refused(var error) ->
+            case KeyChange.Rejected(var error) ->
                 new Transition<>(
-                        with(v2.store(), counts.refused(action, error.code())),
-                        new KeyOutcome.Refused(error),
+                        with(v2.store(), counts.rejected(action, error.code())),
+                        new KeyOutcome.Rejected(error),
                         List.of());
         };
     }
@@ -220,7 +220,7 @@ public record State(
         Auth.Transition transition = KeyLimit.of(membership)
                 .checked(v2.auth(), v2.store().bytes() + v3.bytes(), v2.auth().apply(change));
         WriteCounts counts = v2.counts().changed(change, transition);
-        V2 next = new V2(v2.store(), transition.next(), counts).withTaken(transition.indexesTaken(), counts);
+        V2 next = new V2(v2.store(), transition.next(), counts).withIndexesConsumed(transition.indexesTaken(), counts);
         return new Transition<>(with(next), transition.outcome(), List.of());
     }
 
@@ -234,18 +234,18 @@ public record State(
                 for (Action write : writes) {
                     counts = counts.done(write);
                 }
-                V2 taken = v2.withTaken(writes.length, counts);
+                V2 taken = v2.withIndexesConsumed(writes.length, counts);
                 yield new Transition<>(
                         new State(format, next, clusterVersion, left, taken, v3, v3Auth), Optional.empty(), List.of());
             }
-            case Membership.Change.Refused(var problem) -> new Transition<>(this, Optional.of(problem), List.of());
+            case Membership.Change.Rejected(var problem) -> new Transition<>(this, Optional.of(problem), List.of());
         };
     }
 
-    private Transition<Command.Noted> decided(String version) {
-        V2 taken = v2.withTaken(1, v2.counts().done(Action.SET));
+    private Transition<Command.NoResult> decided(String version) {
+        V2 taken = v2.withIndexesConsumed(1, v2.counts().done(Action.SET));
         State next = new State(format, membership, Optional.of(version), marks, taken, v3, v3Auth);
-        return new Transition<>(next, new Command.Noted(), List.of());
+        return new Transition<>(next, new Command.NoResult(), List.of());
     }
 
     private State with(V2Store nextStore, WriteCounts nextCounts) {

@@ -29,11 +29,11 @@ public interface StateListener {
             List<Login> logins = new ArrayList<>();
             List<V3Response> v3 = new ArrayList<>();
             for (int i = 0; i < outcomes.size(); i++) {
-                if (outcomes.get(i) instanceof V3Outcome.Answered<?>(var response)) {
+                if (outcomes.get(i) instanceof V3Outcome.Succeeded<?>(var response)) {
                     v3.add(response);
                 }
-                if (commands.get(i) instanceof Command.OfV3Auth(V3AuthChange.Login login, var _, var acceptedAt)
-                        && outcomes.get(i) instanceof V3Outcome.Answered<?>) {
+                if (commands.get(i) instanceof Command.ChangeV3Auth(V3AuthChange.Login login, var _, var acceptedAt)
+                        && outcomes.get(i) instanceof V3Outcome.Succeeded<?>) {
                     logins.add(new Login(login, acceptedAt));
                 }
             }

@@ -19,7 +19,7 @@ import org.pcollections.TreePSet;
  * must never change.
  */
 final class V3AuthCodec {
-    private static final int NOBODY = 0;
+    private static final int ANONYMOUS = 0;
     private static final int USER = 1;
     private static final int MEMBER = 2;
 
@@ -40,7 +40,7 @@ final class V3AuthCodec {
 
     static void write(Encoder out, Caller caller) throws IOException {
         switch (caller) {
-            case Caller.Nobody() -> out.tag(NOBODY);
+            case Caller.Anonymous() -> out.tag(ANONYMOUS);
             case Caller.User(var name, long authRevision) -> {
                 out.tag(USER);
                 out.text(name);
@@ -53,7 +53,7 @@ final class V3AuthCodec {
     static Caller readCaller(Decoder in) throws IOException {
         int tag = in.tag();
         return switch (tag) {
-            case NOBODY -> new Caller.Nobody();
+            case ANONYMOUS -> new Caller.Anonymous();
             case USER -> new Caller.User(in.text(), in.number());
             case MEMBER -> new Caller.Member();
             default -> throw new CorruptDataException("unknown caller type: " + tag);

@@ -17,13 +17,13 @@ import java.util.Map;
  */
 record V3Limit(long bytes, long member) {
     /** A quarter of the capacity is reserved for v2. */
-    private static final int V2_PART = 4;
+    private static final int V2_RESERVE_DIVISOR = 4;
 
     static V3Limit of(State state) {
         KeyLimit all = KeyLimit.of(state.membership());
-        long besideBytes = state.v2().store().bytes() + state.v2().auth().bytes();
+        long v2Bytes = state.v2().store().bytes() + state.v2().auth().bytes();
         V3Limit limit = new V3Limit(
-                all.bytes() - Math.max(besideBytes, all.bytes() / V2_PART),
+                all.bytes() - Math.max(v2Bytes, all.bytes() / V2_RESERVE_DIVISOR),
                 all.smallest().map(ClusterMember::id).map(MemberId::value).orElse(0L));
         for (Map.Entry<Long, Long> quota : state.v3().spaceQuota().quotas().entrySet()) {
             boolean isPresent =
@@ -39,6 +39,6 @@ record V3Limit(long bytes, long member) {
     <R extends V3Response> V3Store.Transition<R> apply(V3Store store, V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         long after = transition.next().bytes();
-        return request.needsRoom() && after > store.bytes() && after > bytes ? store.full(member) : transition;
+        return request.needsSpace() && after > store.bytes() && after > bytes ? store.full(member) : transition;
     }
 }

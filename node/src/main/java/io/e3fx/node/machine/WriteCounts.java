@@ -46,7 +46,7 @@ public final class WriteCounts {
         return times == 0 ? this : with(action, succeeded(action) + times, failed(action));
     }
 
-    WriteCounts refused(Action action, V2ErrorCode code) {
+    WriteCounts rejected(Action action, V2ErrorCode code) {
         if (countsAsDone(action, code)) {
             return done(action);
         }
@@ -58,7 +58,7 @@ public final class WriteCounts {
     /** Counts an auth change as etcd's key writes: a create for each prerequisite key, then the change itself. */
     WriteCounts changed(V2AuthChange change, Auth.Transition transition) {
         int writes = transition.indexesTaken();
-        if (writes == 0 || transition.outcome() instanceof AuthOutcome.Refused) {
+        if (writes == 0 || transition.outcome() instanceof AuthOutcome.Rejected) {
             return done(Action.CREATE, writes);
         }
         Action last = switch (change) {

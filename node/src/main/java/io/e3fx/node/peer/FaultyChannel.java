@@ -17,7 +17,7 @@ final class FaultyChannel {
     private final Supplier<Optional<Effect>> faults;
     private final PeerConnection wire;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private boolean hasLost;
+    private boolean hasDropped;
     private long lastDueNanos;
 
     /**
@@ -35,25 +35,25 @@ final class FaultyChannel {
     void pass(Runnable step) {
         Optional<Effect> effect = faults.get();
         synchronized (this) {
-            if (effect.isPresent() || hasLost || !waiting.isEmpty()) {
-                hinder(step, effect.orElse(NONE));
+            if (effect.isPresent() || hasDropped || !waiting.isEmpty()) {
+                applyFault(step, effect.orElse(NONE));
                 return;
             }
         }
         step.run();
     }
 
-    private void hinder(Runnable step, Effect effect) {
+    private void applyFault(Runnable step, Effect effect) {
         switch (effect) {
             case Effect.Drop() -> {
-                if (!hasLost) {
-                    hasLost = true;
+                if (!hasDropped) {
+                    hasDropped = true;
                     closeAfterDrop();
                 }
             }
             case Effect.Refuse() -> wire.close();
             case Effect.Delay(Duration by) -> {
-                if (hasLost) {
+                if (hasDropped) {
                     // As after a real partition, a connection that lost data is reset.
                     wire.close();
                 } else {
@@ -83,10 +83,10 @@ final class FaultyChannel {
         lastDueNanos = waiting.isEmpty() || due - lastDueNanos > 0 ? due : lastDueNanos;
         waiting.add(step);
         CompletableFuture.delayedExecutor(lastDueNanos - now, TimeUnit.NANOSECONDS)
-                .execute(this::arrive);
+                .execute(this::deliverNext);
     }
 
-    private synchronized void arrive() {
+    private synchronized void deliverNext() {
         waiting.remove().run();
     }
 }

@@ -19,7 +19,7 @@ final class PeerConnection implements AutoCloseable {
      * The number of bytes that can be written without blocking, even if the peer is not reading. {@link PeerSockets}
      * requests a send buffer four times this size.
      */
-    private static final int SURELY_TAKEN = 1 << 16;
+    private static final int MAX_NON_BLOCKING_BYTES = 1 << 16;
 
     private static final int HEADER = Byte.BYTES + Long.BYTES;
 
@@ -29,7 +29,7 @@ final class PeerConnection implements AutoCloseable {
     private final Closeable connection;
     private final DataInputStream in;
     private final OutputStream out;
-    private final int mostBytes;
+    private final int maxBytes;
 
     // All guarded by the queue.
     private final Deque<Message> queue = new ArrayDeque<>();
@@ -37,7 +37,7 @@ final class PeerConnection implements AutoCloseable {
     private boolean isClosed;
 
     /** The bytes written since the last message was received. */
-    private int unheardBytes;
+    private int unacknowledgedBytes;
 
     @SuppressWarnings("ArrayRecordComponent") // Messages are never compared.
     record Message(byte kind, long call, byte[] content) {}
@@ -56,13 +56,13 @@ final class PeerConnection implements AutoCloseable {
      *
      * @param socket used for I/O; may be a TLS socket
      * @param connection the underlying connection; closing it also aborts a write in progress
-     * @param mostBytes the maximum size of an incoming message
+     * @param maxBytes the maximum size of an incoming message
      */
-    PeerConnection(Socket socket, Closeable connection, int mostBytes) throws IOException {
+    PeerConnection(Socket socket, Closeable connection, int maxBytes) throws IOException {
         this.connection = connection;
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         this.out = socket.getOutputStream();
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
     }
 
     /**
@@ -72,7 +72,7 @@ final class PeerConnection implements AutoCloseable {
      */
     Message read() throws IOException {
         int length = in.readInt() - HEADER;
-        if (length > mostBytes) {
+        if (length > maxBytes) {
             throw new TooLongException(length);
         }
         if (length < 0) {
@@ -83,7 +83,7 @@ final class PeerConnection implements AutoCloseable {
         byte[] content = new byte[length];
         in.readFully(content);
         synchronized (queue) {
-            unheardBytes = 0;
+            unacknowledgedBytes = 0;
         }
         return new Message(kind, call, content);
     }
@@ -114,11 +114,11 @@ final class PeerConnection implements AutoCloseable {
                         return;
                     }
                     int bytes = HEADER + queue.getFirst().content().length;
-                    if (!mayBlock && unheardBytes + bytes > SURELY_TAKEN) {
+                    if (!mayBlock && unacknowledgedBytes + bytes > MAX_NON_BLOCKING_BYTES) {
                         break;
                     }
                     next = queue.removeFirst();
-                    unheardBytes += bytes;
+                    unacknowledgedBytes += bytes;
                 }
                 write(next);
             }

@@ -16,7 +16,7 @@ public final class PeerException extends IOException {
         /** The connection was lost before the response arrived; the call may have been executed. */
         LOST(2),
         /** The peer rejected the message. */
-        REFUSED(3),
+        REJECTED(3),
         /** The peer was temporarily unable to execute the call, which had no effect. */
         NOT_DONE(4),
         /** The peer failed while handling the call, which may have been executed. */

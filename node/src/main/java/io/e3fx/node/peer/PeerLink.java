@@ -33,7 +33,7 @@ public final class PeerLink implements AutoCloseable {
     private final Map<Long, CompletableFuture<byte[]>> open = new HashMap<>();
     private final Queue<PeerConnection.Message> waiting = new ArrayDeque<>();
     private State state = State.CONNECTING;
-    private String whyFailing = "";
+    private String failureMessage = "";
     private long lastCall;
     private @Nullable Connection connection;
 
@@ -84,31 +84,31 @@ public final class PeerLink implements AutoCloseable {
      * @return the response; fails with a {@link PeerException}
      */
     public CompletableFuture<byte[]> call(int kind, byte[] content) {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        begin((byte) kind, content, answer);
-        return answer;
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
+        begin((byte) kind, content, response);
+        return response;
     }
 
     /**
      * Calls the peer, and fails with a {@link java.util.concurrent.TimeoutException} if no response arrives in time.
      */
-    public CompletableFuture<byte[]> call(int kind, byte[] content, Duration most) {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        long call = begin((byte) kind, content, answer);
-        var _ = answer.whenComplete((_, _) -> forget(call));
-        return timeouts.limit(answer, most);
+    public CompletableFuture<byte[]> call(int kind, byte[] content, Duration timeout) {
+        CompletableFuture<byte[]> response = new CompletableFuture<>();
+        long call = begin((byte) kind, content, response);
+        var _ = response.whenComplete((_, _) -> forget(call));
+        return timeouts.limit(response, timeout);
     }
 
-    private long begin(byte kind, byte[] content, CompletableFuture<byte[]> answer) {
+    private long begin(byte kind, byte[] content, CompletableFuture<byte[]> response) {
         PeerConnection.Message message;
         Connection current;
-        String why;
+        String reasonText;
         synchronized (this) {
             message = new PeerConnection.Message(kind, ++lastCall, content);
             current = connection;
-            why = whyFailing;
+            reasonText = failureMessage;
             if (state != State.FAILING && state != State.CLOSED) {
-                open.put(message.call(), answer);
+                open.put(message.call(), response);
                 if (current == null) {
                     waiting.add(message);
                     return message.call();
@@ -116,7 +116,7 @@ public final class PeerLink implements AutoCloseable {
             }
         }
         if (current == null) {
-            answer.completeExceptionally(notSent(why));
+            response.completeExceptionally(notSent(reasonText));
         } else {
             current.send(message);
         }
@@ -134,16 +134,16 @@ public final class PeerLink implements AutoCloseable {
 
     private void run() {
         while (awaitTurn()) {
-            boolean wasHeard = false;
+            boolean hasResponded = false;
             try (PeerConnection wire = dialer.dial()) {
                 connected(wire);
                 while (true) {
-                    answered(wire.read());
-                    wasHeard = true;
+                    onResponse(wire.read());
+                    hasResponded = true;
                 }
             } catch (IOException e) {
                 // A peer that accepts connections but never responds counts as unreachable.
-                lost(e, wasHeard);
+                lost(e, hasResponded);
             }
         }
     }
@@ -167,44 +167,44 @@ public final class PeerLink implements AutoCloseable {
         if (state == State.CLOSED) {
             throw new IOException("this member is stopping");
         }
-        Connection made = new Connection(wire, new FaultyChannel(faults, wire));
-        connection = made;
+        Connection established = new Connection(wire, new FaultyChannel(faults, wire));
+        connection = established;
         state = State.CONNECTED;
         while (!waiting.isEmpty()) {
-            made.send(waiting.remove());
+            established.send(waiting.remove());
         }
     }
 
-    private void answered(PeerConnection.Message message) {
-        CompletableFuture<byte[]> answer;
+    private void onResponse(PeerConnection.Message message) {
+        CompletableFuture<byte[]> response;
         synchronized (this) {
-            answer = open.remove(message.call());
+            response = open.remove(message.call());
         }
-        if (answer == null) {
+        if (response == null) {
             return; // The call has timed out.
         }
         if (message.kind() == PeerServer.DONE) {
-            answer.complete(message.content());
+            response.complete(message.content());
         } else {
-            answer.completeExceptionally(new PeerException(
+            response.completeExceptionally(new PeerException(
                     Reason.of(message.kind()), new String(message.content(), StandardCharsets.UTF_8)));
         }
     }
 
-    private void lost(IOException why, boolean isTriedAtOnce) {
+    private void lost(IOException reasonText, boolean retryImmediately) {
         PeerException reason;
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
             reason = connection == null
-                    ? notSent(why.toString())
+                    ? notSent(reasonText.toString())
                     : new PeerException(Reason.LOST, "connection to " + name + " lost");
             if (state != State.CLOSED) {
-                state = isTriedAtOnce ? State.CONNECTING : State.FAILING;
-                whyFailing = why.toString();
+                state = retryImmediately ? State.CONNECTING : State.FAILING;
+                failureMessage = reasonText.toString();
             }
             failed = takeCalls();
         }
-        failed.forEach(answer -> answer.completeExceptionally(reason));
+        failed.forEach(response -> response.completeExceptionally(reason));
     }
 
     /**
@@ -219,12 +219,12 @@ public final class PeerLink implements AutoCloseable {
         return calls;
     }
 
-    private PeerException notSent(String why) {
-        return new PeerException(Reason.NOT_SENT, "no connection to " + name + ": " + why);
+    private PeerException notSent(String reasonText) {
+        return new PeerException(Reason.NOT_SENT, "no connection to " + name + ": " + reasonText);
     }
 
     /** Retries connecting immediately, because the peer has just called. New calls wait for the attempt. */
-    synchronized void hurry() {
+    synchronized void retryNow() {
         if (state == State.FAILING) {
             state = State.CONNECTING;
             notifyAll();
@@ -232,7 +232,7 @@ public final class PeerLink implements AutoCloseable {
     }
 
     /** Closes the current connection, if any, which triggers a reconnect. */
-    synchronized void renew() {
+    synchronized void reconnect() {
         if (connection != null) {
             connection.wire().close();
         }
@@ -243,11 +243,11 @@ public final class PeerLink implements AutoCloseable {
         List<CompletableFuture<byte[]>> failed;
         synchronized (this) {
             state = State.CLOSED;
-            whyFailing = "this member is stopping";
-            renew();
+            failureMessage = "this member is stopping";
+            reconnect();
             notifyAll();
             failed = takeCalls();
         }
-        failed.forEach(answer -> answer.completeExceptionally(notSent("this member is stopping")));
+        failed.forEach(response -> response.completeExceptionally(notSent("this member is stopping")));
     }
 }

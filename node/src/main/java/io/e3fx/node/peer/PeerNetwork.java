@@ -35,7 +35,7 @@ public final class PeerNetwork implements AutoCloseable {
     private final Map<MemberId, Set<PeerLink>> links = new ConcurrentHashMap<>();
 
     /** The members that run an incompatible release, so that each is logged only once. */
-    private final Set<MemberId> strangers = ConcurrentHashMap.newKeySet();
+    private final Set<MemberId> incompatibleMembers = ConcurrentHashMap.newKeySet();
 
     private final Set<MemberUrl> incompatibleUrls = ConcurrentHashMap.newKeySet();
 
@@ -46,11 +46,11 @@ public final class PeerNetwork implements AutoCloseable {
      *
      * @param self empty if this process is not a member yet
      * @param faults the faults injected into outgoing calls
-     * @param mostBytes the maximum response size
+     * @param maxBytes the maximum response size
      */
-    public PeerNetwork(Optional<MemberId> self, Optional<PeerTls> tls, Optional<Faults> faults, int mostBytes) {
+    public PeerNetwork(Optional<MemberId> self, Optional<PeerTls> tls, Optional<Faults> faults, int maxBytes) {
         this.self = self;
-        this.sockets = new PeerSockets(tls, mostBytes);
+        this.sockets = new PeerSockets(tls, maxBytes);
         this.faults = faults;
     }
 
@@ -100,22 +100,22 @@ public final class PeerNetwork implements AutoCloseable {
      * Reopens all connections to an unresponsive member. After prolonged packet loss, TCP may retransmit as rarely as
      * every two minutes.
      */
-    public void renew(MemberId member) {
-        links.getOrDefault(member, Set.of()).forEach(PeerLink::renew);
+    public void reconnect(MemberId member) {
+        links.getOrDefault(member, Set.of()).forEach(PeerLink::reconnect);
     }
 
     /** Reconnects immediately to a previously unreachable member that has just called. */
-    public void hurry(MemberId member) {
-        links.getOrDefault(member, Set.of()).forEach(PeerLink::hurry);
+    public void retryNow(MemberId member) {
+        links.getOrDefault(member, Set.of()).forEach(PeerLink::retryNow);
     }
 
     private PeerConnection dial(MemberId member) throws IOException {
         try {
             PeerConnection wire = dial(urls.getOrDefault(member, List.of()));
-            strangers.remove(member);
+            incompatibleMembers.remove(member);
             return wire;
         } catch (PeerSockets.OtherReleaseException e) {
-            if (strangers.add(member)) {
+            if (incompatibleMembers.add(member)) {
                 LOG.warn(
                         "member {} runs an incompatible release of e3fx: stop all members, then start them"
                                 + " with the same release",
@@ -134,9 +134,9 @@ public final class PeerNetwork implements AutoCloseable {
         }
     }
 
-    private PeerConnection dial(List<MemberUrl> places) throws IOException {
+    private PeerConnection dial(List<MemberUrl> candidateUrls) throws IOException {
         IOException failure = new IOException("no known address");
-        for (MemberUrl url : places) {
+        for (MemberUrl url : candidateUrls) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(url.host())) {
                     try {

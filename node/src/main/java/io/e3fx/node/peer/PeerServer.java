@@ -34,7 +34,7 @@ public final class PeerServer implements AutoCloseable {
      * The connection limit; each connection has a thread. A peer normally opens two, and briefly more after a network
      * outage.
      */
-    private static final int MOST_CONNECTIONS = 1000;
+    private static final int MAX_CONNECTIONS = 1000;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -64,16 +64,16 @@ public final class PeerServer implements AutoCloseable {
      * Creates a server that is not listening yet.
      *
      * @param faults the faults injected into incoming calls
-     * @param mostBytes the maximum message size
+     * @param maxBytes the maximum message size
      */
     public PeerServer(
             List<InetSocketAddress> listen,
             Optional<PeerTls> tls,
             Optional<Faults> faults,
-            int mostBytes,
+            int maxBytes,
             Service service) {
         this.listen = List.copyOf(listen);
-        this.sockets = new PeerSockets(tls, mostBytes);
+        this.sockets = new PeerSockets(tls, maxBytes);
         this.faults = faults;
         this.service = service;
     }
@@ -111,8 +111,8 @@ public final class PeerServer implements AutoCloseable {
             try {
                 SocketChannel connection = channel.accept();
                 connections.add(connection);
-                if (connections.size() > MOST_CONNECTIONS || !channel.isOpen()) {
-                    end(connection);
+                if (connections.size() > MAX_CONNECTIONS || !channel.isOpen()) {
+                    disconnect(connection);
                 } else {
                     Thread.ofPlatform().daemon().name("peer-in").start(() -> serve(connection));
                 }
@@ -128,12 +128,12 @@ public final class PeerServer implements AutoCloseable {
 
     private void serve(SocketChannel connection) {
         try {
-            PeerSockets.Guest guest = sockets.accept(connection);
-            PeerConnection wire = guest.wire();
-            FaultyChannel channel = lane(guest.caller(), wire);
+            PeerSockets.Accepted accepted = sockets.accept(connection);
+            PeerConnection wire = accepted.wire();
+            FaultyChannel channel = incomingChannel(accepted.caller(), wire);
             while (true) {
                 PeerConnection.Message message = wire.read();
-                channel.pass(() -> answer(wire, message));
+                channel.pass(() -> reply(wire, message));
             }
         } catch (PeerConnection.TooLongException e) {
             if (!hasReportedTooLong.getAndSet(true)) {
@@ -145,39 +145,39 @@ public final class PeerServer implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("peer connection closed", e);
         } finally {
-            end(connection);
+            disconnect(connection);
         }
     }
 
-    private FaultyChannel lane(Optional<MemberId> caller, PeerConnection wire) {
+    private FaultyChannel incomingChannel(Optional<MemberId> caller, PeerConnection wire) {
         return new FaultyChannel(() -> faults.flatMap(one -> one.on(caller, Direction.IN)), wire);
     }
 
-    private void answer(PeerConnection wire, PeerConnection.Message message) {
-        CompletableFuture<byte[]> answer;
+    private void reply(PeerConnection wire, PeerConnection.Message message) {
+        CompletableFuture<byte[]> reply;
         try {
-            answer = service.serve(message.kind(), message.content());
+            reply = service.serve(message.kind(), message.content());
         } catch (IOException | RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
+            reply = CompletableFuture.failedFuture(e);
         }
-        var _ = answer.whenComplete((content, failure) -> wire.send(
+        var _ = reply.whenComplete((content, failure) -> wire.send(
                 failure == null
                         ? new PeerConnection.Message(DONE, message.call(), content)
-                        : refusal(message.call(), failure)));
+                        : errorResponse(message.call(), failure)));
     }
 
-    private static PeerConnection.Message refusal(long call, Throwable failure) {
+    private static PeerConnection.Message errorResponse(long call, Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
         }
-        PeerException told =
+        PeerException error =
                 cause instanceof PeerException known ? known : new PeerException(Reason.FAILED, cause.toString());
         return new PeerConnection.Message(
-                told.reason().code(), call, String.valueOf(told.getMessage()).getBytes(StandardCharsets.UTF_8));
+                error.reason().code(), call, String.valueOf(error.getMessage()).getBytes(StandardCharsets.UTF_8));
     }
 
-    private void end(SocketChannel connection) {
+    private void disconnect(SocketChannel connection) {
         connections.remove(connection);
         try {
             connection.close();
@@ -196,7 +196,7 @@ public final class PeerServer implements AutoCloseable {
                 LOG.debug("cannot close a peer listener", e);
             }
         }
-        connections.forEach(this::end);
+        connections.forEach(this::disconnect);
         // The OS releases a port only when no thread is blocked in accept().
         for (Thread thread : accepting) {
             try {

@@ -32,13 +32,13 @@ final class PeerSockets {
     private static final long GREETING = 0x65336678_00000004L;
 
     /** A busy member may need a second or two for the handshake. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final int BUFFER_BYTES = 1 << 18;
-    private static final long NOBODY = 0;
+    private static final long NO_MEMBER = 0;
 
     private final Optional<PeerTls> tls;
-    private final int mostBytes;
+    private final int maxBytes;
     private volatile @Nullable Version current;
 
     /** A TLS context and the credentials it was built from. */
@@ -58,11 +58,11 @@ final class PeerSockets {
      *
      * @param caller the member ID that the caller claims; empty if it is not a member yet
      */
-    record Guest(PeerConnection wire, Optional<MemberId> caller) {}
+    record Accepted(PeerConnection wire, Optional<MemberId> caller) {}
 
-    PeerSockets(Optional<PeerTls> tls, int mostBytes) {
+    PeerSockets(Optional<PeerTls> tls, int maxBytes) {
         this.tls = tls;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
     }
 
     /**
@@ -77,17 +77,17 @@ final class PeerSockets {
         Socket plain = new Socket(Proxy.NO_PROXY);
         try {
             prepare(plain);
-            plain.connect(address, (int) PATIENCE.toMillis());
-            plain.setSoTimeout((int) PATIENCE.toMillis());
+            plain.connect(address, (int) TIMEOUT.toMillis());
+            plain.setSoTimeout((int) TIMEOUT.toMillis());
             Socket socket = tls.isPresent() ? connecting(tls.get(), plain, url) : plain;
             socket.getOutputStream()
                     .write(ByteBuffer.allocate(2 * Long.BYTES)
                             .putLong(GREETING)
-                            .putLong(self.map(MemberId::value).orElse(NOBODY))
+                            .putLong(self.map(MemberId::value).orElse(NO_MEMBER))
                             .array());
             expectGreeting(new DataInputStream(socket.getInputStream()));
             plain.setSoTimeout(0);
-            return new PeerConnection(socket, plain, mostBytes);
+            return new PeerConnection(socket, plain, maxBytes);
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;
@@ -99,10 +99,10 @@ final class PeerSockets {
      *
      * @throws IOException if the caller is rejected or times out
      */
-    Guest accept(SocketChannel channel) throws IOException {
+    Accepted accept(SocketChannel channel) throws IOException {
         Socket plain = channel.socket();
         prepare(plain);
-        plain.setSoTimeout((int) PATIENCE.toMillis());
+        plain.setSoTimeout((int) TIMEOUT.toMillis());
         Socket socket = tls.isPresent() ? serving(tls.get(), plain) : plain;
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] greeting = ByteBuffer.allocate(Long.BYTES).putLong(GREETING).array();
@@ -114,9 +114,9 @@ final class PeerSockets {
         }
         long caller = in.readLong();
         plain.setSoTimeout(0);
-        return new Guest(
-                new PeerConnection(socket, channel, mostBytes),
-                caller == NOBODY ? Optional.empty() : Optional.of(new MemberId(caller)));
+        return new Accepted(
+                new PeerConnection(socket, channel, maxBytes),
+                caller == NO_MEMBER ? Optional.empty() : Optional.of(new MemberId(caller)));
     }
 
     private static void prepare(Socket socket) throws IOException {
@@ -131,8 +131,8 @@ final class PeerSockets {
         }
     }
 
-    private SSLSocket connecting(PeerTls speaking, Socket plain, MemberUrl url) throws IOException {
-        SSLSocket socket = secured(speaking, plain, url.host(), url.port());
+    private SSLSocket connecting(PeerTls peerTls, Socket plain, MemberUrl url) throws IOException {
+        SSLSocket socket = secured(peerTls, plain, url.host(), url.port());
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -140,18 +140,18 @@ final class PeerSockets {
         return socket;
     }
 
-    private SSLSocket serving(PeerTls speaking, Socket plain) throws IOException {
-        SSLSocket socket = secured(speaking, plain, null, plain.getPort());
+    private SSLSocket serving(PeerTls peerTls, Socket plain) throws IOException {
+        SSLSocket socket = secured(peerTls, plain, null, plain.getPort());
         socket.setUseClientMode(false);
-        socket.setNeedClientAuth(speaking.requiresCertificates());
+        socket.setNeedClientAuth(peerTls.requiresCertificates());
         socket.startHandshake();
         return socket;
     }
 
-    private SSLSocket secured(PeerTls speaking, Socket plain, @Nullable String host, int port) throws IOException {
-        SSLSocket socket = (SSLSocket) context(speaking).getSocketFactory().createSocket(plain, host, port, true);
-        socket.setEnabledProtocols(speaking.protocols().toArray(String[]::new));
-        socket.setEnabledCipherSuites(speaking.cipherSuites().toArray(String[]::new));
+    private SSLSocket secured(PeerTls peerTls, Socket plain, @Nullable String host, int port) throws IOException {
+        SSLSocket socket = (SSLSocket) context(peerTls).getSocketFactory().createSocket(plain, host, port, true);
+        socket.setEnabledProtocols(peerTls.protocols().toArray(String[]::new));
+        socket.setEnabledCipherSuites(peerTls.cipherSuites().toArray(String[]::new));
         return socket;
     }
 
@@ -159,8 +159,8 @@ final class PeerSockets {
      * Returns the TLS context, which is rebuilt when a file changes. Old sessions are then not resumed, so a revoked
      * certificate is detected.
      */
-    private SSLContext context(PeerTls speaking) {
-        TlsCredentials credentials = speaking.credentials();
+    private SSLContext context(PeerTls peerTls) {
+        TlsCredentials credentials = peerTls.credentials();
         Version version = current;
         if (version != null && version.credentials().equals(credentials)) {
             return version.context();

@@ -2,7 +2,7 @@ package io.e3fx.node.raft;
 
 import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.ClusterMember;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.BatchCodec;
@@ -39,7 +39,7 @@ public final class ForceNewCluster {
 
     private final RaftSettings settings;
     private final MemberId self;
-    private final Founders founders;
+    private final InitialMembers initialMembers;
     private final UUID group;
     private final Path ratisFolder;
 
@@ -56,8 +56,8 @@ public final class ForceNewCluster {
     public ForceNewCluster(RaftSettings settings) {
         this.settings = settings;
         this.self = settings.self().member();
-        this.founders = settings.cluster().founders();
-        this.group = RaftConsensus.groupId(founders.membership().clusterId()).getUuid();
+        this.initialMembers = settings.cluster().initialMembers();
+        this.group = RaftConsensus.groupId(initialMembers.membership().clusterId()).getUuid();
         this.ratisFolder = settings.storage().log().resolve(group.toString()).resolve("current");
         this.pending = settings.storage().peers().resolveSibling("force-new-cluster.pending");
         this.done = settings.storage().peers().resolveSibling("force-new-cluster.done");
@@ -89,14 +89,14 @@ public final class ForceNewCluster {
         }
         if (rewrites) {
             Files.delete(pending);
-            AtomicFile.force(pending.resolveSibling("."));
+            AtomicFile.sync(pending.resolveSibling("."));
         }
         return rewrites;
     }
 
     private void rewrite(AppliedIndexFile appliedIndex) throws IOException {
         RaftSettings.Storage storage = settings.storage();
-        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
+        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
         LogRecovery.findLoss(storage, snapshots, appliedIndex.raftIndex())
                 .ifPresent(loss -> log.warn("--force-new-cluster: acknowledged writes may be lost: {}", loss));
         LogRecovery.run(storage, snapshots, group, self, log::warn);
@@ -106,31 +106,31 @@ public final class ForceNewCluster {
                 .member(self)
                 .orElseThrow(() -> new IOException("--force-new-cluster cannot be used: member " + self
                         + " was removed or never received the data; use the data directory of another member"));
-        Applied alone = new Applied(withoutOthers(last.state()), last.raftIndex() + 1, last.raftTerm());
+        Applied singleMember = new Applied(withoutOthers(last.state()), last.raftIndex() + 1, last.raftTerm());
 
         write(pending, new byte[0]);
         appliedIndex.reset();
-        var _ = snapshots.write(alone);
+        var _ = snapshots.write(singleMember);
         // Deletes the log, which now ends before the snapshot.
         LogRecovery.run(storage, snapshots, group, self, log::debug);
         write(
                 ratisFolder.resolve("raft-meta.conf"),
-                configuration(alone, member).toByteArray());
+                configuration(singleMember, member).toByteArray());
         ClusterInfo known =
-                new ClusterInfo(founders, alone.state().membership(), alone.raftIndex(), Set.of(self), Map.of());
+                new ClusterInfo(initialMembers, singleMember.state().membership(), singleMember.raftIndex(), Set.of(self), Map.of());
         write(storage.peers(), ClusterInfoCodec.encode(known));
         log.warn(
                 "forced a new cluster member={} removed={} raftIndex={}",
                 self,
                 last.state().membership().byId().minus(self).keySet(),
-                alone.raftIndex());
+                singleMember.raftIndex());
     }
 
     private Applied replay(SnapshotFiles snapshots) throws IOException {
         try {
             Applied start = snapshots
                     .readNewest(settings.heap())
-                    .orElseGet(() -> new Applied(State.founding(founders.membership()), -1, 0));
+                    .orElseGet(() -> new Applied(State.initial(initialMembers.membership()), -1, 0));
             LogFiles files = LogFiles.in(settings.storage().log());
             return files.fold(start, files.maxFileBytes(), ForceNewCluster::apply);
         } catch (CorruptDataException e) {

@@ -48,7 +48,7 @@ final class GroupCommit implements AutoCloseable {
     private long queuedBytes;
     private boolean closed;
 
-    private volatile @Nullable Flight flight;
+    private volatile @Nullable InFlightBatch inFlight;
 
     private final LongAdder failures = new LongAdder();
 
@@ -80,10 +80,10 @@ final class GroupCommit implements AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                return refused("etcdserver: server stopped");
+                return rejected("etcdserver: server stopped");
             }
             if (queue.size() >= limits.waitingCommands() || queuedBytes + waiting.bytes > limits.waitingBytes()) {
-                return refused("etcdserver: too many requests");
+                return rejected("etcdserver: too many requests");
             }
             queue.add(waiting);
             queuedBytes += waiting.bytes;
@@ -96,12 +96,12 @@ final class GroupCommit implements AutoCloseable {
 
     /** Completes the proposals in a batch if this member sent it. Must be called on the apply thread. */
     void applied(Batch batch, List<?> outcomes, Applied applied) {
-        Flight current = flight;
+        InFlightBatch current = inFlight;
         if (current == null || !batch.origin().equals(origin) || batch.sequence() != current.sequence) {
             return;
         }
         if (!outcomes.isEmpty()) {
-            current.landed.complete(null);
+            current.completion.complete(null);
             for (int i = 0; i < outcomes.size(); i++) {
                 current.waiting.get(i).complete(outcomes.get(i), applied);
             }
@@ -113,26 +113,26 @@ final class GroupCommit implements AutoCloseable {
      * unknown.
      */
     void replaced(Applied applied) {
-        Flight current = flight;
+        InFlightBatch current = inFlight;
         Mark mark = applied.state().marks().get(origin.member());
         if (current != null
                 && mark != null
                 && mark.incarnation() == origin.incarnation()
                 && mark.sequence() >= current.sequence) {
-            current.landed.complete(null);
+            current.completion.complete(null);
             fail(current, new CommitUnknownException(TIMED_OUT));
         }
     }
 
     /** Returns the number of commands awaiting a response. */
     long pending() {
-        Flight current = flight;
-        long flying = current == null
+        InFlightBatch current = inFlight;
+        long inFlightCount = current == null
                 ? 0
                 : current.waiting.stream().filter(one -> !one.result.isDone()).count();
         lock.lock();
         try {
-            return queue.size() + flying;
+            return queue.size() + inFlightCount;
         } finally {
             lock.unlock();
         }
@@ -165,7 +165,7 @@ final class GroupCommit implements AutoCloseable {
                 commit(sequence, takeBatch());
             }
         } catch (InterruptedException e) {
-            Flight current = flight;
+            InFlightBatch current = inFlight;
             if (current != null) {
                 fail(current, new CommitUnknownException("etcdserver: server stopped"));
             }
@@ -202,9 +202,9 @@ final class GroupCommit implements AutoCloseable {
     private void commit(long sequence, List<Waiting<?>> batch) throws InterruptedException {
         List<Waiting<?>> inTime = withoutOverdue(batch);
         while (!inTime.isEmpty()) {
-            Flight next = new Flight(sequence, inTime);
-            flight = next;
-            if (bring(next)) {
+            InFlightBatch next = new InFlightBatch(sequence, inTime);
+            inFlight = next;
+            if (sendWithRetries(next)) {
                 return;
             }
             // No member accepted the batch, so timed-out commands can safely be removed from it.
@@ -230,21 +230,21 @@ final class GroupCommit implements AutoCloseable {
      * Resends the batch until it is applied or its oldest command times out. Returns false if it definitely was not
      * accepted.
      */
-    private boolean bring(Flight next) throws InterruptedException {
+    private boolean sendWithRetries(InFlightBatch next) throws InterruptedException {
         byte[] bytes = BatchCodec.encode(new Batch(
                 origin,
                 next.sequence,
                 next.waiting.stream().<Command<?>>map(one -> one.command).toList()));
         long deadline = next.waiting.getFirst().deadlineNanos;
-        boolean maybeTaken = false;
-        while (!next.landed.isDone()) {
+        boolean maybeAccepted = false;
+        while (!next.completion.isDone()) {
             if (deadline - System.nanoTime() <= 0) {
-                if (maybeTaken) {
+                if (maybeAccepted) {
                     fail(next, new CommitUnknownException(TIMED_OUT));
                 }
-                return maybeTaken;
+                return maybeAccepted;
             }
-            maybeTaken |= attempt(next, bytes, deadline);
+            maybeAccepted |= attempt(next, bytes, deadline);
         }
         return true;
     }
@@ -252,42 +252,42 @@ final class GroupCommit implements AutoCloseable {
     /**
      * Sends the batch once, and returns true if a member may have accepted it. Returns early once the batch is applied.
      */
-    private boolean attempt(Flight current, byte[] bytes, long deadline) throws InterruptedException {
+    private boolean attempt(InFlightBatch current, byte[] bytes, long deadline) throws InterruptedException {
         // Allow an extra second per 4 MiB: resending a large batch would only delay the first copy.
-        Duration patience = limits.attempt().plusSeconds(bytes.length >> 22);
-        boolean maybeTaken = true;
+        Duration timeout = limits.attempt().plusSeconds(bytes.length >> 22);
+        boolean maybeAccepted = true;
         try {
-            CompletableFuture.anyOf(current.landed, sender.send(bytes))
-                    .get(upTo(patience, deadline), TimeUnit.NANOSECONDS);
+            CompletableFuture.anyOf(current.completion, sender.send(bytes))
+                    .get(upTo(timeout, deadline), TimeUnit.NANOSECONDS);
             // The leader has applied the batch; this member will apply it shortly.
-            current.landed.get(upTo(patience, deadline), TimeUnit.NANOSECONDS);
+            current.completion.get(upTo(timeout, deadline), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
             return true;
         } catch (ExecutionException e) {
-            maybeTaken = !(e.getCause() instanceof NotCommittedException);
+            maybeAccepted = !(e.getCause() instanceof NotCommittedException);
         } catch (RuntimeException e) {
             // This thread must keep running, or all writes would stop.
             log.warn("cannot submit a batch", e);
         }
         try {
-            current.landed.get(upTo(limits.retryPause(), deadline), TimeUnit.NANOSECONDS);
+            current.completion.get(upTo(limits.retryPause(), deadline), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            return maybeTaken;
+            return maybeAccepted;
         }
         return true;
     }
 
-    private static long upTo(Duration most, long deadline) {
-        return Math.min(most.toNanos(), deadline - System.nanoTime());
+    private static long upTo(Duration timeout, long deadline) {
+        return Math.min(timeout.toNanos(), deadline - System.nanoTime());
     }
 
-    private <R> CompletableFuture<Committed<R>> refused(String message) {
+    private <R> CompletableFuture<Committed<R>> rejected(String message) {
         failures.increment();
         return CompletableFuture.failedFuture(new NotCommittedException(message));
     }
 
-    private void fail(Flight ended, Exception reason) {
+    private void fail(InFlightBatch ended, Exception reason) {
         ended.waiting.forEach(one -> fail(one, reason));
     }
 
@@ -317,12 +317,12 @@ final class GroupCommit implements AutoCloseable {
         }
     }
 
-    private static final class Flight {
+    private static final class InFlightBatch {
         private final long sequence;
         private final List<Waiting<?>> waiting;
-        private final CompletableFuture<Void> landed = new CompletableFuture<>();
+        private final CompletableFuture<Void> completion = new CompletableFuture<>();
 
-        Flight(long sequence, List<Waiting<?>> waiting) {
+        InFlightBatch(long sequence, List<Waiting<?>> waiting) {
             this.sequence = sequence;
             this.waiting = waiting;
         }

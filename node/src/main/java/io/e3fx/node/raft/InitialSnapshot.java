@@ -41,14 +41,14 @@ public record InitialSnapshot(Path file) {
      */
     public void restore(RaftSettings settings) throws IOException {
         RaftSettings.Storage storage = settings.storage();
-        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
+        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
         boolean isEmpty = snapshots.newestEntry().equals(TermIndex.INITIAL_VALUE)
                 && LogFiles.in(storage.log()).all().isEmpty();
-        if (settings.self().entry() != Entry.FOUNDED || !isEmpty) {
+        if (settings.self().entry() != Entry.INITIAL || !isEmpty) {
             return;
         }
         try {
-            State first = read(settings.cluster().founders().membership(), settings.heap());
+            State first = read(settings.cluster().initialMembers().membership(), settings.heap());
             var _ = snapshots.write(new Applied(first, FIRST.getIndex(), FIRST.getTerm()));
         } catch (NoSuchFileException _) {
             throw new FileNotFoundException("--initial-snapshot " + file + " does not exist");
@@ -61,16 +61,16 @@ public record InitialSnapshot(Path file) {
     }
 
     private State read(Membership members, Heap heap) throws IOException, InterruptedException {
-        try (SnapshotFile ofEtcd = SnapshotFile.open(file, _ -> {})) {
-            ofEtcd.laterWrites().warning(file).ifPresent(log::warn);
-            return EtcdSnapshots.read(ofEtcd, members, heap);
+        try (SnapshotFile etcdSnapshot = SnapshotFile.open(file, _ -> {})) {
+            etcdSnapshot.laterWrites().warning(file).ifPresent(log::warn);
+            return EtcdSnapshots.read(etcdSnapshot, members, heap);
         } catch (SnapshotException e) {
             if (e.reason() != SnapshotException.Reason.E3FX_SAVE) {
                 throw e;
             }
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return AppliedCodec.read(in, heap).state().refounded(members);
+            return AppliedCodec.read(in, heap).state().forNewCluster(members);
         }
     }
 }

@@ -18,7 +18,7 @@ final class KnownLeader {
     }
 
     /** Records the current leader, if it has changed. */
-    synchronized void is(Optional<MemberId> now) {
+    synchronized void update(Optional<MemberId> now) {
         if (!now.equals(leader)) {
             leader = now;
             since = clock.instant();
@@ -32,7 +32,7 @@ final class KnownLeader {
     }
 
     synchronized Instant since(Optional<MemberId> now) {
-        is(now);
+        update(now);
         return since;
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class LeaderLeases implements LeaseTimes {
     private final Supplier<Optional<MemberId>> leader;
     private final Function<MemberId, LeaseTimes> members;
-    private final Duration most;
+    private final Duration timeout;
     private final Executor later;
 
     /**
@@ -23,39 +23,39 @@ final class LeaderLeases implements LeaseTimes {
      *
      * @param leader supplies the known leader
      * @param members returns a member's lease service, which fails unless that member is the leader
-     * @param most how long to keep retrying
+     * @param timeout how long to keep retrying
      * @param pause the delay between attempts
      */
     LeaderLeases(
             Supplier<Optional<MemberId>> leader,
             Function<MemberId, LeaseTimes> members,
-            Duration most,
+            Duration timeout,
             Duration pause) {
         this.leader = leader;
         this.members = members;
-        this.most = most;
+        this.timeout = timeout;
         this.later = CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
     public CompletableFuture<Optional<Duration>> renew(long lease) {
-        return ask(times -> times.renew(lease), System.nanoTime() + most.toNanos());
+        return callLeader(times -> times.renew(lease), System.nanoTime() + timeout.toNanos());
     }
 
     @Override
-    public CompletableFuture<Optional<Duration>> left(long lease) {
-        return ask(times -> times.left(lease), System.nanoTime() + most.toNanos());
+    public CompletableFuture<Optional<Duration>> remaining(long lease) {
+        return callLeader(times -> times.remaining(lease), System.nanoTime() + timeout.toNanos());
     }
 
-    private CompletableFuture<Optional<Duration>> ask(
-            Function<LeaseTimes, CompletableFuture<Optional<Duration>>> question, long endNanos) {
+    private CompletableFuture<Optional<Duration>> callLeader(
+            Function<LeaseTimes, CompletableFuture<Optional<Duration>>> request, long endNanos) {
         return leader.get()
                 .map(members)
-                .map(question)
+                .map(request)
                 .orElseGet(() -> CompletableFuture.failedFuture(new NotCommittedException("there is no leader")))
                 .exceptionallyComposeAsync(
                         failure -> System.nanoTime() - endNanos < 0
-                                ? ask(question, endNanos)
+                                ? callLeader(request, endNanos)
                                 : CompletableFuture.failedFuture(new NotCommittedException(
                                         "cannot get lease information from the leader: " + failure.getMessage())),
                         later);

@@ -32,7 +32,7 @@ final class LeaderProof {
         CompletableFuture<Term> term(MemberId voter);
 
         /** Whether the response comes from this voter and its registered data directory. */
-        boolean isOf(MemberId voter, Term answer);
+        boolean isFrom(MemberId voter, Term response);
 
         /** Runs {@code action} unless {@code proof} completes soon. */
         void ifSlow(CompletableFuture<?> proof, Runnable action);
@@ -55,19 +55,19 @@ final class LeaderProof {
             return CompletableFuture.failedFuture(uncertain());
         }
         Round round = new Round(voters);
-        round.heard(self, true);
+        round.onResponse(self, true);
         Set<MemberId> first = lastMajority;
         if (round.areMajority(first)) {
-            round.ask(first);
-            peers.ifSlow(round.result, () -> round.ask(voters.all()));
+            round.probeVoters(first);
+            peers.ifSlow(round.result, () -> round.probeVoters(voters.all()));
         } else {
-            round.ask(voters.all());
+            round.probeVoters(voters.all());
         }
         return round.result;
     }
 
-    private boolean agrees(MemberId voter, @Nullable Term answer, long term) {
-        return answer != null && answer.term() <= term && peers.isOf(voter, answer);
+    private boolean agrees(MemberId voter, @Nullable Term response, long term) {
+        return response != null && response.term() <= term && peers.isFrom(voter, response);
     }
 
     private static NotCommittedException uncertain() {
@@ -79,7 +79,7 @@ final class LeaderProof {
         private final VoterConfiguration voters;
         private final Set<MemberId> agreeing = new HashSet<>();
         private final Set<MemberId> possible;
-        private final Set<MemberId> asked = ConcurrentHashMap.newKeySet();
+        private final Set<MemberId> probed = ConcurrentHashMap.newKeySet();
         private final CompletableFuture<Void> result = new CompletableFuture<>();
 
         Round(VoterConfiguration voters) {
@@ -87,17 +87,17 @@ final class LeaderProof {
             this.possible = voters.all();
         }
 
-        void ask(Set<MemberId> members) {
+        void probeVoters(Set<MemberId> members) {
             for (MemberId voter : voters.all()) {
-                if (members.contains(voter) && !voter.equals(self) && asked.add(voter)) {
+                if (members.contains(voter) && !voter.equals(self) && probed.add(voter)) {
                     var _ = peers.term(voter)
-                            .whenComplete((answer, failure) ->
-                                    heard(voter, failure == null && agrees(voter, answer, voters.raftTerm())));
+                            .whenComplete((response, failure) ->
+                                    onResponse(voter, failure == null && agrees(voter, response, voters.raftTerm())));
                 }
             }
         }
 
-        void heard(MemberId voter, boolean agrees) {
+        void onResponse(MemberId voter, boolean agrees) {
             boolean isCertain;
             boolean isPossible;
             synchronized (this) {
@@ -117,7 +117,7 @@ final class LeaderProof {
             } else if (!isPossible) {
                 result.completeExceptionally(uncertain());
             } else if (!agrees) {
-                ask(voters.all());
+                probeVoters(voters.all());
             }
         }
 

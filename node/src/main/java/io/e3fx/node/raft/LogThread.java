@@ -24,7 +24,7 @@ final class LogThread implements StateMachine.DataApi {
     /**
      * Interrupts the thread only if it is idle. An interrupt would abort a write, and a busy thread exits on its own.
      */
-    void endIfIdle() {
+    void interruptIfIdle() {
         Thread known = thread;
         if (known != null && known.getState() == Thread.State.TIMED_WAITING) {
             isInterrupted = true;
@@ -33,7 +33,7 @@ final class LogThread implements StateMachine.DataApi {
     }
 
     /**
-     * Whether {@link #endIfIdle} interrupted the thread. A write that raced with the interrupt fails, but nothing
+     * Whether {@link #interruptIfIdle} interrupted the thread. A write that raced with the interrupt fails, but nothing
      * depends on it.
      */
     boolean isInterrupted() {

@@ -9,7 +9,7 @@ import io.e3fx.node.raft.members.KnownMembers;
 import io.e3fx.node.raft.members.RatisControl;
 import io.e3fx.node.raft.peer.PeerCallHandler;
 import io.e3fx.node.raft.peer.PeerLinks;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Term;
 import io.e3fx.node.raft.settings.RaftSettings;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class QuorumReads implements LeaderProof.Peers {
 
     private final RaftSettings.Self self;
     private final Parts parts;
-    private final Duration quick;
+    private final Duration readIndexTimeout;
     private final LeaderProof proof;
     private final Timeouts timeouts = new Timeouts();
     private final SharedCall<Applied> barriers = new SharedCall<>(this::byLeadersIndex);
@@ -42,7 +42,7 @@ final class QuorumReads implements LeaderProof.Peers {
      * Limits each voter to one request in flight, so that an unresponsive voter is not flooded. Bounded by the number
      * of members ever added.
      */
-    private final Map<MemberId, SharedCall<Term>> questions = new ConcurrentHashMap<>();
+    private final Map<MemberId, SharedCall<Term>> termRequests = new ConcurrentHashMap<>();
 
     /**
      * The dependencies of linearizable reads.
@@ -60,26 +60,26 @@ final class QuorumReads implements LeaderProof.Peers {
     /**
      * Creates the read path.
      *
-     * @param quick the time allowed to obtain the read index and apply up to it, before a read falls back to the log
+     * @param readIndexTimeout the time allowed to obtain the read index and apply up to it, before a read falls back to the log
      */
-    QuorumReads(RaftSettings.Self self, Parts parts, Duration quick) {
+    QuorumReads(RaftSettings.Self self, Parts parts, Duration readIndexTimeout) {
         this.self = self;
         this.parts = parts;
-        this.quick = quick;
+        this.readIndexTimeout = readIndexTimeout;
         this.proof = new LeaderProof(self.member(), parts.control()::configuration, this);
     }
 
     /** See {@link io.e3fx.node.machine.Consensus#readBarrier}. */
     CompletableFuture<Applied> await() {
-        return barriers.ask().exceptionallyCompose(failure -> {
+        return barriers.call().exceptionallyCompose(failure -> {
             log.debug("falling back to a read through the Raft log", failure);
             return parts.throughLog().get();
         });
     }
 
     private CompletableFuture<Applied> byLeadersIndex() {
-        long end = System.nanoTime() + quick.toNanos();
-        return timeouts.limit(leadersIndex(), quick)
+        long end = System.nanoTime() + readIndexTimeout.toNanos();
+        return timeouts.limit(leadersIndex(), readIndexTimeout)
                 .thenCompose(index ->
                         timeouts.limit(parts.machine().appliedUpTo(index), Duration.ofNanos(end - System.nanoTime())));
     }
@@ -90,7 +90,7 @@ final class QuorumReads implements LeaderProof.Peers {
             return CompletableFuture.failedFuture(new NotCommittedException("there is no leader"));
         }
         MemberId id = leader.get();
-        return id.equals(self.member()) ? readIndex() : parts.links().readIndex(id, introduction(id), quick);
+        return id.equals(self.member()) ? readIndex() : parts.links().readIndex(id, handshake(id), readIndexTimeout);
     }
 
     /** Serves a read index request; see {@link PeerCallHandler.Leader#readIndex}. */
@@ -115,10 +115,10 @@ final class QuorumReads implements LeaderProof.Peers {
 
     @Override
     public CompletableFuture<Term> term(MemberId voter) {
-        return questions
+        return termRequests
                 .computeIfAbsent(
-                        voter, _ -> new SharedCall<>(() -> parts.links().term(voter, introduction(voter), quick)))
-                .ask();
+                        voter, _ -> new SharedCall<>(() -> parts.links().term(voter, handshake(voter), readIndexTimeout)))
+                .call();
     }
 
     @Override
@@ -127,12 +127,12 @@ final class QuorumReads implements LeaderProof.Peers {
     }
 
     @Override
-    public boolean isOf(MemberId voter, Term answer) {
-        return answer.member().equals(voter)
-                && parts.known().dataOf(voter).filter(answer.data()::equals).isPresent();
+    public boolean isFrom(MemberId voter, Term response) {
+        return response.member().equals(voter)
+                && parts.known().dataOf(voter).filter(response.data()::equals).isPresent();
     }
 
-    private Introduction introduction(MemberId to) {
-        return new Introduction(parts.clusterId(), self.member(), self.data(), to);
+    private Handshake handshake(MemberId to) {
+        return new Handshake(parts.clusterId(), self.member(), self.data(), to);
     }
 }

@@ -35,15 +35,15 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  */
 final class RaftAdministration implements Administration {
     /** The maximum lag of a transfer target, because writes are blocked while it catches up. */
-    private static final long MOST_ENTRIES_BEHIND = 1000;
+    private static final long MAX_ENTRIES_BEHIND = 1000;
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final RaftConsensus consensus;
     private final Parts parts;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
-    private final Executor later = CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    private final Executor later = CompletableFuture.delayedExecutor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 
     record Parts(
             ReplicatedState machine,
@@ -87,7 +87,7 @@ final class RaftAdministration implements Administration {
     public CompletableFuture<Leadership> makeLeader(MemberId member) {
         long deadline = System.nanoTime() + parts.timing().request().toNanos();
         CompletableFuture<Leadership> result = new CompletableFuture<>();
-        var _ = askLeader(member).whenComplete((done, failure) -> {
+        var _ = forwardToLeader(member).whenComplete((done, failure) -> {
             // Without a response the transfer may have happened anyway.
             if (failure == null || failure.getCause() instanceof TimeoutException) {
                 awaitLeader(member, deadline, result);
@@ -98,17 +98,17 @@ final class RaftAdministration implements Administration {
         return result;
     }
 
-    private CompletableFuture<Void> askLeader(MemberId member) {
+    private CompletableFuture<Void> forwardToLeader(MemberId member) {
         RaftServer.Division division = consensus.division();
         RaftPeerId leader = division.getInfo().getLeaderId();
         if (leader == null) {
             return notPossible("this member has no leader");
         }
         if (leader.equals(division.getId())) {
-            return handOver(member);
+            return transferLeadership(member);
         }
         return RatisPeers.memberId(leader)
-                .map(id -> parts.links().handOver(id, member, parts.timing().request()))
+                .map(id -> parts.links().transferLeadership(id, member, parts.timing().request()))
                 .orElseGet(() -> notPossible("the leader is not a member"));
     }
 
@@ -135,7 +135,7 @@ final class RaftAdministration implements Administration {
      * Transfers leadership. Completes when this member is no longer the leader; the target has usually been elected by
      * then. Fails with {@link NotPossibleException} if leadership is unchanged.
      */
-    CompletableFuture<Void> handOver(MemberId member) {
+    CompletableFuture<Void> transferLeadership(MemberId member) {
         RaftServer.Division division = consensus.division();
         DivisionInfo info = division.getInfo();
         if (!info.isLeaderReady()) {
@@ -153,24 +153,24 @@ final class RaftAdministration implements Administration {
             return notPossible("not a voting member: " + member);
         }
         RaftDetails.Follower follower = followers.getFirst();
-        if (follower.sinceAnswer().compareTo(parts.timing().election()) > 0) {
+        if (follower.sinceResponse().compareTo(parts.timing().election()) > 0) {
             return notPossible("member " + member + " is not responding to the leader");
         }
         long behind = details.log().last() - follower.matchIndex();
-        if (behind > MOST_ENTRIES_BEHIND) {
+        if (behind > MAX_ENTRIES_BEHIND) {
             return notPossible("member " + member + " is " + behind + " entries behind");
         }
         return transfer(division, target);
     }
 
     /** Transfers leadership to the most up-to-date candidate that is responding. */
-    CompletableFuture<Void> handOver(Set<MemberId> candidates) {
+    CompletableFuture<Void> transferLeadership(Set<MemberId> candidates) {
         Comparator<RaftDetails.Follower> later = Comparator.comparingLong(RaftDetails.Follower::matchIndex);
         return details().followers().stream()
                 .filter(follower -> candidates.contains(follower.member()))
-                .filter(follower -> follower.sinceAnswer().compareTo(Duration.ofSeconds(1)) < 0)
+                .filter(follower -> follower.sinceResponse().compareTo(Duration.ofSeconds(1)) < 0)
                 .max(later)
-                .map(follower -> handOver(follower.member()))
+                .map(follower -> transferLeadership(follower.member()))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException("no other voting member is responding")));
     }
@@ -199,7 +199,7 @@ final class RaftAdministration implements Administration {
                 : notPossible(String.valueOf(reply.getException().getMessage()));
     }
 
-    private static CompletableFuture<Void> notPossible(String why) {
-        return CompletableFuture.failedFuture(new NotPossibleException(why));
+    private static CompletableFuture<Void> notPossible(String reason) {
+        return CompletableFuture.failedFuture(new NotPossibleException(reason));
     }
 }

@@ -137,42 +137,42 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.terminationListener = terminationListener;
         this.clock = clock;
         this.timing = settings.timing();
-        State founding = State.founding(settings.cluster().founders().membership());
-        ClusterId clusterId = founding.membership().clusterId();
+        State initial = State.initial(settings.cluster().initialMembers().membership());
+        ClusterId clusterId = initial.membership().clusterId();
         this.groupId = groupId(clusterId);
         RaftSettings.Port port = settings.port();
-        this.network = new PeerNetwork(Optional.of(self), port.tls(), port.faults(), PeerCalls.MOST_ANSWER_BYTES);
+        this.network = new PeerNetwork(Optional.of(self), port.tls(), port.faults(), PeerCalls.MAX_RESPONSE_BYTES);
         this.senders = new LogSenders(
-                network, new LogSenders.Pace(settings.timing().heartbeat(), limits.unansweredAppends()), measurements);
+                network, new LogSenders.Pace(settings.timing().heartbeat(), limits.maxInFlightAppends()), measurements);
         this.links = new PeerLinks(clusterId, network, limits.attempt());
         this.commits = new GroupCommit(
                 settings.self().origin(), this::send, limits, settings.timing().request());
         RaftSettings.Storage storage = settings.storage();
-        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.keptSnapshots());
+        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
         this.appliedIndex = AppliedIndexFile.of(settings);
         this.machine = new ReplicatedState(
-                founding,
+                initial,
                 snapshots,
                 appliedIndex,
                 new SnapshotSchedule(storage.snapshotEntries()),
                 settings.heap(),
                 listener,
-                new Events(measurements, founding.membership()));
+                new Events(measurements, initial.membership()));
         this.leaderWatch = new KnownLeader(clock);
         this.administration = new RaftAdministration(
                 this, new RaftAdministration.Parts(machine, senders, links, commits, settings.timing()));
         KnownMembers known = new KnownMembers(
-                settings.cluster().founders(), settings.storage().peers(), network::follow);
+                settings.cluster().initialMembers(), settings.storage().peers(), network::follow);
         RatisControl control =
                 new RatisControl(this::division, senders, settings.timing().append());
         this.reads = new QuorumReads(
                 settings.self(),
                 new QuorumReads.Parts(clusterId, known, control, links, machine, this::readThroughLog),
-                settings.timing().question());
+                settings.timing().readIndex());
         this.members = new MembershipMonitor(
                 settings,
                 limits.members(),
-                new MembershipMonitor.Parts(this, known, links, control, administration::handOver, clock),
+                new MembershipMonitor.Parts(this, known, links, control, administration::transferLeadership, clock),
                 terminationListener);
         this.lessor = new Lessor(this, clock, System::nanoTime);
         this.leases = new LeaderLeases(
@@ -180,15 +180,15 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 member -> member.equals(self) ? lessor : links.leases(member),
                 settings.timing().request(),
                 limits.retryPause());
-        keepRatisFromEndingTheProcess();
+        disableRatisSystemExit();
         this.logFolder = storage.log();
         LogRecovery.checkComplete(storage, snapshots, groupId.getUuid(), appliedIndex.raftIndex());
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
         Parameters parameters = new Parameters();
-        PeerCallHandler.Parts behindPort = new PeerCallHandler.Parts(
+        PeerCallHandler.Parts handlerParts = new PeerCallHandler.Parts(
                 clusterId,
                 limits.entryBytes(),
-                new TakingAsLeader(),
+                new LeaderHandler(),
                 members,
                 measurements::appendReceived,
                 request -> request.hashAsync(this));
@@ -204,12 +204,12 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                                 port.tls(),
                                 port.faults(),
                                 limits.messageBytes(),
-                                new PeerCallHandler(behindPort, follower))),
+                                new PeerCallHandler(handlerParts, follower))),
                 PeerTransport.Parts.class);
-        RatisMeters.ofThisProcess().tell(self, measurements);
+        RatisMeters.ofThisProcess().register(self, measurements);
         RaftProperties properties = RatisProperties.of(settings, limits);
         if (FirstElection.isFirst(self, known.newest())) {
-            FirstElection.standAtOnce(properties);
+            FirstElection.campaignImmediately(properties);
         }
         this.server = RaftServer.newBuilder()
                 .setServerId(RatisPeers.peerId(self))
@@ -229,7 +229,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
      * Prevents Ratis from exiting the JVM, which it would do even in tests, and silently if its logging is off. This
      * member reports the failure instead.
      */
-    private static void keepRatisFromEndingTheProcess() {
+    private static void disableRatisSystemExit() {
         Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         Thread.setDefaultUncaughtExceptionHandler(ours);
@@ -243,7 +243,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     private static List<RaftPeer> firstPeers(RaftSettings settings, ClusterInfo known) {
         MemberId self = settings.self().member();
         List<ClusterMember> peers = switch (settings.self().entry()) {
-            case FOUNDED -> settings.cluster().founders().membership().members();
+            case INITIAL -> settings.cluster().initialMembers().membership().members();
             case JOINED ->
                 known.membership().members().stream()
                         .filter(member ->
@@ -273,8 +273,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             while (cause instanceof CompletionException && cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            Optional<String> damage = LogFiles.in(logFolder).damage();
-            throw new IOException(damage.orElse("this member cannot start: " + cause.getMessage()), e);
+            Optional<String> corruption = LogFiles.in(logFolder).corruption();
+            throw new IOException(corruption.orElse("this member cannot start: " + cause.getMessage()), e);
         }
         commits.start();
         isRunning = true;
@@ -351,7 +351,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         server.close();
         links.close();
         network.close();
-        RatisMeters.ofThisProcess().forget(self);
+        RatisMeters.ofThisProcess().unregister(self);
         appliedIndex.close();
     }
 
@@ -362,7 +362,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
             return CompletableFuture.failedFuture(new NotCommittedException("there is no leader"));
         }
         if (leader.equals(server.getId())) {
-            return takeAsLeader(batch);
+            return appendAsLeader(batch);
         }
         return RatisPeers.memberId(leader)
                 .map(id -> links.propose(id, batch))
@@ -371,7 +371,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /** Appends a batch to the log if this member is the leader. */
-    private CompletableFuture<Void> takeAsLeader(byte[] batch) {
+    private CompletableFuture<Void> appendAsLeader(byte[] batch) {
         if (!division().getInfo().isLeader()) {
             return CompletableFuture.failedFuture(new NotCommittedException("this member is not the leader"));
         }
@@ -390,22 +390,22 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         try {
             // Call the division directly; going through the server would add a thread switch per request.
             RaftClientAsynchronousProtocol division = (RaftClientAsynchronousProtocol) division();
-            return division.submitClientRequestAsync(request).thenCompose(RaftConsensus::answered);
+            return division.submitClientRequestAsync(request).thenCompose(RaftConsensus::checkReply);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private static CompletableFuture<Void> answered(RaftClientReply reply) {
+    private static CompletableFuture<Void> checkReply(RaftClientReply reply) {
         if (reply.isSuccess()) {
             return CompletableFuture.completedFuture(null);
         }
         // "Not leader" is inconclusive: a deposed leader also returns it for appended entries, which its successor may
         // commit.
-        boolean surelyNot = reply.getException() instanceof LeaderNotReadyException
+        boolean isRejected = reply.getException() instanceof LeaderNotReadyException
                 || reply.getException() instanceof LeaderSteppingDownException;
         return CompletableFuture.failedFuture(
-                surelyNot
+                isRejected
                         ? new NotCommittedException("this member is not the leader yet, or is transferring leadership")
                         : new IOException("the Raft log did not confirm the batch", reply.getException()));
     }
@@ -452,10 +452,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /** Handles the requests that peers send to the leader. */
-    private final class TakingAsLeader implements PeerCallHandler.Leader {
+    private final class LeaderHandler implements PeerCallHandler.Leader {
         @Override
-        public CompletableFuture<Void> take(byte[] batch) {
-            return takeAsLeader(batch);
+        public CompletableFuture<Void> appendBatch(byte[] batch) {
+            return appendAsLeader(batch);
         }
 
         @Override
@@ -466,8 +466,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Void> handOver(MemberId member) {
-            return administration.handOver(member);
+        public CompletableFuture<Void> transferLeadership(MemberId member) {
+            return administration.transferLeadership(member);
         }
 
         @Override
@@ -482,9 +482,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         /** The members as of the last batch. */
         private Membership membership;
 
-        Events(Measurements measurements, Membership founding) {
+        Events(Measurements measurements, Membership initial) {
             this.measurements = measurements;
-            this.membership = founding;
+            this.membership = initial;
         }
 
         @Override
@@ -515,7 +515,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
         @Override
         public void leaderChanged(Optional<MemberId> leader) {
-            leaderWatch.is(leader);
+            leaderWatch.update(leader);
         }
 
         @Override

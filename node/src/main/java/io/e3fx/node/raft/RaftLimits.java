@@ -12,7 +12,7 @@ import java.time.Duration;
  *     request size
  * @param entryBytes the maximum entry size: the largest command plus framing
  * @param cachedBytes the size of the in-memory cache of recent entries, for slightly lagging followers
- * @param keptEntries the number of entries retained before the snapshot, for slightly lagging followers
+ * @param retainedEntries the number of entries retained before the snapshot, for slightly lagging followers
  * @param waitingCommands the maximum number of queued commands; further proposals are rejected immediately
  * @param waitingBytes the maximum total size of queued commands
  * @param attempt the timeout for one attempt to send a batch to the leader
@@ -23,7 +23,7 @@ record RaftLimits(
         int batchBytes,
         int entryBytes,
         int cachedBytes,
-        int keptEntries,
+        int retainedEntries,
         int waitingCommands,
         long waitingBytes,
         Duration attempt,
@@ -39,7 +39,7 @@ record RaftLimits(
     private static final int SEGMENT_BYTES = 1 << 18;
 
     /** The entry cache and the command queue each get a sixteenth of the heap. */
-    private static final int PART = 16;
+    private static final int HEAP_DIVISOR = 16;
 
     /** The entry size that a command of {@code commandBytes} needs, with its framing. */
     static int entryBytesFor(int commandBytes) {
@@ -52,7 +52,7 @@ record RaftLimits(
      * @param entryBytes at least {@link #MIN_ENTRY_BYTES}; Ratis allocates a write buffer of this size at the start
      */
     static RaftLimits of(Heap heap, int entryBytes) {
-        long part = heap.bytes() / PART;
+        long part = heap.bytes() / HEAP_DIVISOR;
         return new RaftLimits(
                 512,
                 1 << 20,
@@ -72,7 +72,7 @@ record RaftLimits(
     }
 
     /** Returns the maximum number of in-flight appends per follower, which together hold about twice the cache size. */
-    int unansweredAppends() {
+    int maxInFlightAppends() {
         return Math.clamp(2L * cachedBytes / entryBytes, 2, 8);
     }
 

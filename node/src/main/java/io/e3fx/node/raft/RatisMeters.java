@@ -26,7 +26,7 @@ import org.apache.ratis.util.TimeDuration;
  */
 public final class RatisMeters extends MetricRegistries {
     private static final Timekeeper NOT_TIMED = () -> () -> 0;
-    private static final LongCounter NOT_COUNTED = new NotCounted();
+    private static final LongCounter NOT_COUNTED = new NoOpCounter();
 
     private final Map<String, Measurements> byMember = new ConcurrentHashMap<>();
 
@@ -35,11 +35,11 @@ public final class RatisMeters extends MetricRegistries {
     }
 
     /** Starts forwarding a member's measurements. Must be called before its Ratis server is built. */
-    void tell(MemberId member, Measurements measurements) {
+    void register(MemberId member, Measurements measurements) {
         byMember.put(member.text(), measurements);
     }
 
-    void forget(MemberId member) {
+    void unregister(MemberId member) {
         byMember.remove(member.text());
     }
 
@@ -48,7 +48,7 @@ public final class RatisMeters extends MetricRegistries {
         String server = info.getPrefix();
         int group = server.indexOf('@');
         Measurements listener = byMember.get(group < 0 ? server : server.substring(0, group));
-        return listener == null ? new Silent(info) : new Telling(info, listener);
+        return listener == null ? new NoOpRegistry(info) : new SyncTimeRegistry(info, listener);
     }
 
     /** Registries are not stored. */
@@ -92,10 +92,10 @@ public final class RatisMeters extends MetricRegistries {
         // Ratis's reporters are not used.
     }
 
-    private static class Silent implements RatisMetricRegistry {
+    private static class NoOpRegistry implements RatisMetricRegistry {
         private final MetricRegistryInfo info;
 
-        Silent(MetricRegistryInfo info) {
+        NoOpRegistry(MetricRegistryInfo info) {
             this.info = info;
         }
 
@@ -126,10 +126,10 @@ public final class RatisMeters extends MetricRegistries {
     }
 
     /** Measures the duration of log fsyncs. */
-    private static final class Telling extends Silent {
+    private static final class SyncTimeRegistry extends NoOpRegistry {
         private final Measurements measurements;
 
-        Telling(MetricRegistryInfo info, Measurements measurements) {
+        SyncTimeRegistry(MetricRegistryInfo info, Measurements measurements) {
             super(info);
             this.measurements = measurements;
         }
@@ -143,13 +143,13 @@ public final class RatisMeters extends MetricRegistries {
             long startNanos = System.nanoTime();
             return () -> {
                 long nanos = System.nanoTime() - startNanos;
-                measurements.logForced(Duration.ofNanos(nanos));
+                measurements.logSynced(Duration.ofNanos(nanos));
                 return nanos;
             };
         }
     }
 
-    private static final class NotCounted implements LongCounter {
+    private static final class NoOpCounter implements LongCounter {
         @Override
         public void inc(long times) {
             // The value is never read.

@@ -72,7 +72,7 @@ final class RatisProperties {
         // Followers that need purged entries get a snapshot. Otherwise the log would grow without bound while a member
         // is down.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.keptEntries());
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.retainedEntries());
         // Several snapshot chunks may be in flight at once, and the default size is 16 MB.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("1MB"));
     }

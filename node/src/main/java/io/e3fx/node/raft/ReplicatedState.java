@@ -6,7 +6,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Batch;
 import io.e3fx.node.machine.BatchCodec;
 import io.e3fx.node.machine.Heap;
-import io.e3fx.node.machine.NoRoomException;
+import io.e3fx.node.machine.InsufficientHeapException;
 import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
@@ -95,7 +95,7 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     ReplicatedState(
-            State founding,
+            State initial,
             SnapshotFiles snapshots,
             AppliedIndexFile appliedIndex,
             SnapshotSchedule schedule,
@@ -108,7 +108,7 @@ final class ReplicatedState extends BaseStateMachine {
         this.heap = heap;
         this.listener = listener;
         this.observer = observer;
-        this.applied = new Applied(founding, 0, 0);
+        this.applied = new Applied(initial, 0, 0);
     }
 
     Applied applied() {
@@ -133,7 +133,7 @@ final class ReplicatedState extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            snapshots.forceArrived();
+            snapshots.syncReceived();
             appliedIndex.reset();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot fsync the leader's snapshot", e);
@@ -167,21 +167,21 @@ final class ReplicatedState extends BaseStateMachine {
         if (newest.isPresent()) {
             applied = newest.get();
             newestIndex = applied.raftIndex();
-            schedule.begin();
-            warnOfLittleRoom(applied.state().bytes());
+            schedule.reset();
+            warnIfOverCapacity(applied.state().bytes());
             setLastAppliedTermIndex(TermIndex.valueOf(applied.raftTerm(), applied.raftIndex()));
         }
         listener.replaced(applied);
     }
 
-    private void warnOfLittleRoom(long keyBytes) {
-        if (keyBytes > heap.roomForKeys()) {
+    private void warnIfOverCapacity(long keyBytes) {
+        if (keyBytes > heap.keyCapacityBytes()) {
             log.warn(
                     "the keys use {} bytes, and this heap limits them to {}: the cluster rejects more"
                             + " data until keys are deleted or this member is restarted with more heap (e3fx up"
                             + " --memory, or -Xmx)",
                     keyBytes,
-                    heap.roomForKeys());
+                    heap.keyCapacityBytes());
         }
     }
 
@@ -203,7 +203,7 @@ final class ReplicatedState extends BaseStateMachine {
             Batch batch = BatchCodec.decode(data.newInput());
             apply(batch, entry.getIndex(), entry.getTerm());
             schedule.applied(batch.commands().size(), data.size());
-        } catch (NoRoomException | RuntimeException e) {
+        } catch (InsufficientHeapException | RuntimeException e) {
             // A stopped member is safer than one that diverges.
             observer.failed("cannot apply Raft log entry " + entry.getIndex(), e);
             return CompletableFuture.failedFuture(e);
@@ -212,7 +212,7 @@ final class ReplicatedState extends BaseStateMachine {
         return NOTHING;
     }
 
-    private void apply(Batch batch, long raftIndex, long raftTerm) throws NoRoomException {
+    private void apply(Batch batch, long raftIndex, long raftTerm) throws InsufficientHeapException {
         advance(raftIndex);
         long startNanos = System.nanoTime();
         State.BatchTransition transition = applied.state().apply(batch);
@@ -274,7 +274,7 @@ final class ReplicatedState extends BaseStateMachine {
         if (finished == RaftLog.INVALID_LOG_INDEX
                 && schedule.isDue(newestBytes())
                 && writing.compareAndSet(false, true)) {
-            schedule.begin();
+            schedule.reset();
             snapshotWriter.execute(() -> {
                 try {
                     var _ = write();
@@ -339,10 +339,10 @@ final class ReplicatedState extends BaseStateMachine {
     @Override
     public void close() {
         observer.stopped();
-        if (schedule.isDueAtTheEnd(newestBytes())) {
+        if (schedule.isDueOnStop(newestBytes())) {
             var _ = snapshotNow();
         }
         snapshotWriter.close();
-        logThread.endIfIdle();
+        logThread.interruptIfIdle();
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the response type
  */
 final class SharedCall<T> {
-    private final Supplier<CompletableFuture<T>> question;
+    private final Supplier<CompletableFuture<T>> request;
 
     // Guarded by this. {@code next} is non-null only while a request is running.
     private @Nullable CompletableFuture<T> running;
@@ -22,14 +22,14 @@ final class SharedCall<T> {
     /**
      * Creates a shared call.
      *
-     * @param question must complete or fail within a bounded time
+     * @param request must complete or fail within a bounded time
      */
-    SharedCall(Supplier<CompletableFuture<T>> question) {
-        this.question = question;
+    SharedCall(Supplier<CompletableFuture<T>> request) {
+        this.request = request;
     }
 
     /** Returns the response to a request that starts after this call. */
-    CompletableFuture<T> ask() {
+    CompletableFuture<T> call() {
         CompletableFuture<T> mine;
         synchronized (this) {
             if (running != null) {
@@ -53,18 +53,18 @@ final class SharedCall<T> {
         CompletableFuture<T> round = first;
         while (round != null) {
             CompletableFuture<T> current = round;
-            CompletableFuture<T> answer = answer();
-            if (!answer.isDone()) {
-                var _ = answer.whenComplete((_, _) -> run(finish(current, answer)));
+            CompletableFuture<T> response = response();
+            if (!response.isDone()) {
+                var _ = response.whenComplete((_, _) -> run(finish(current, response)));
                 return;
             }
-            round = finish(current, answer);
+            round = finish(current, response);
         }
     }
 
-    private CompletableFuture<T> answer() {
+    private CompletableFuture<T> response() {
         try {
-            return question.get();
+            return request.get();
         } catch (Throwable e) {
             // Otherwise the callers waiting for the next request would hang.
             return CompletableFuture.failedFuture(e);
@@ -72,12 +72,12 @@ final class SharedCall<T> {
     }
 
     /** Completes a round with its response and returns the next round, if any. */
-    private @Nullable CompletableFuture<T> finish(CompletableFuture<T> round, CompletableFuture<T> answer) {
+    private @Nullable CompletableFuture<T> finish(CompletableFuture<T> round, CompletableFuture<T> response) {
         // Complete first, so that a caller that immediately calls again joins the next round.
-        if (answer.state() == Future.State.SUCCESS) {
-            round.complete(answer.resultNow());
+        if (response.state() == Future.State.SUCCESS) {
+            round.complete(response.resultNow());
         } else {
-            round.completeExceptionally(answer.isCancelled() ? new CancellationException() : answer.exceptionNow());
+            round.completeExceptionally(response.isCancelled() ? new CancellationException() : response.exceptionNow());
         }
         synchronized (this) {
             running = next;

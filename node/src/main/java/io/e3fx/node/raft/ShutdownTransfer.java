@@ -50,10 +50,10 @@ final class ShutdownTransfer {
 
     private List<MemberId> mostUpToDateFirst() {
         return administration.details().followers().stream()
-                .filter(follower -> follower.sinceAnswer().compareTo(timing.election()) <= 0)
+                .filter(follower -> follower.sinceResponse().compareTo(timing.election()) <= 0)
                 .sorted(Comparator.comparingLong(RaftDetails.Follower::matchIndex)
                         .reversed()
-                        .thenComparing(RaftDetails.Follower::sinceAnswer))
+                        .thenComparing(RaftDetails.Follower::sinceResponse))
                 .map(RaftDetails.Follower::member)
                 .toList();
     }
@@ -68,7 +68,7 @@ final class ShutdownTransfer {
     }
 
     private void transferTo(MemberId voter, long deadlineNanos) throws InterruptedException {
-        CompletableFuture<Void> transfer = administration.handOver(voter);
+        CompletableFuture<Void> transfer = administration.transferLeadership(voter);
         try {
             // Ratis would wait out its timeout for a voter that begins to stop meanwhile.
             while (!completesSoon(transfer)) {

@@ -12,7 +12,7 @@ final class SnapshotSchedule {
     private static final long MIN_BYTES = 64L << 20;
 
     /** Replaying fewer changes than this takes negligible time. */
-    private static final long MIN_CHANGES_AT_THE_END = 100;
+    private static final long MIN_CHANGES_ON_STOP = 100;
 
     /** The startup cost of a log byte relative to a snapshot byte. */
     private static final long SNAPSHOT_BYTES_PER_LOG_BYTE = 32;
@@ -42,12 +42,12 @@ final class SnapshotSchedule {
     }
 
     /** Whether a snapshot is due before this member stops, so that the next start has less to do. */
-    boolean isDueAtTheEnd(long snapshotBytes) {
-        return changes >= MIN_CHANGES_AT_THE_END && bytes > snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
+    boolean isDueOnStop(long snapshotBytes) {
+        return changes >= MIN_CHANGES_ON_STOP && bytes > snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
     }
 
     /** Resets the counters when a snapshot of the current state is started or loaded. */
-    void begin() {
+    void reset() {
         changes = 0;
         bytes = 0;
     }

@@ -41,10 +41,10 @@ public final class CallMetrics {
         sent = bytes("etcd_network_client_grpc_sent_bytes", "to", registry);
     }
 
-    private static Counter bytes(String name, String way, PrometheusRegistry registry) {
+    private static Counter bytes(String name, String direction, PrometheusRegistry registry) {
         return Counter.builder()
                 .name(name)
-                .help("Total bytes of messages " + way + " v3 API clients.")
+                .help("Total bytes of messages " + direction + " v3 API clients.")
                 .withoutExemplars()
                 .register(registry);
     }
@@ -65,18 +65,18 @@ public final class CallMetrics {
         private final String type;
         private final String service;
         private final String name;
-        private final CounterDataPoint begun;
+        private final CounterDataPoint alreadyStarted;
 
         private Method(String type, String service, String name) {
             this.type = type;
             this.service = service;
             this.name = name;
-            this.begun = started.labelValues(type, service, name);
+            this.alreadyStarted = started.labelValues(type, service, name);
         }
 
         /** Records the start of a call. */
-        public void began() {
-            begun.inc();
+        public void startedAt() {
+            alreadyStarted.inc();
         }
 
         /** Records the size of a request message. */

@@ -18,8 +18,8 @@ public final class FollowerStats {
      * @param follower the member ID
      * @param latency the round-trip time
      */
-    public void answered(String follower, Duration latency) {
-        counters(follower).answered(latency);
+    public void succeeded(String follower, Duration latency) {
+        counters(follower).succeeded(latency);
     }
 
     /** Records an append request that failed or timed out. */
@@ -60,7 +60,7 @@ public final class FollowerStats {
         private double minimum = 0x1p63;
         private double maximum;
 
-        synchronized void answered(Duration latency) {
+        synchronized void succeeded(Duration latency) {
             current = latency.toNanos() / 1e6;
             successes++;
             sum += current;

@@ -33,7 +33,7 @@ public final class HttpMetrics {
     private static final String OTHER_METHOD = "other";
 
     private final Histogram durations;
-    private final Map<Endpoint, Map<String, Line>> lines = new EnumMap<>(Endpoint.class);
+    private final Map<Endpoint, Map<String, Series>> seriesByEndpoint = new EnumMap<>(Endpoint.class);
 
     /** The endpoint of a request. */
     public enum Endpoint {
@@ -60,10 +60,10 @@ public final class HttpMetrics {
                 .withoutExemplars()
                 .register(registry);
         for (Endpoint endpoint : Endpoint.values()) {
-            Map<String, Line> ofEndpoint = new TreeMap<>();
+            Map<String, Series> ofEndpoint = new TreeMap<>();
             Stream.concat(METHODS.stream(), Stream.of(OTHER_METHOD))
-                    .forEach(method -> ofEndpoint.put(method, new Line(endpoint, method)));
-            lines.put(endpoint, Map.copyOf(ofEndpoint));
+                    .forEach(method -> ofEndpoint.put(method, new Series(endpoint, method)));
+            seriesByEndpoint.put(endpoint, Map.copyOf(ofEndpoint));
         }
     }
 
@@ -73,14 +73,14 @@ public final class HttpMetrics {
      * @param method the HTTP method; uncommon methods share one label
      * @param nanos the latency
      */
-    public void answered(Endpoint endpoint, String method, int status, long nanos) {
-        Map<String, Line> ofEndpoint = lines.getOrDefault(endpoint, Map.of());
-        Line line = ofEndpoint.get(method);
-        if (line == null) {
-            line = ofEndpoint.get(OTHER_METHOD);
+    public void completed(Endpoint endpoint, String method, int status, long nanos) {
+        Map<String, Series> ofEndpoint = seriesByEndpoint.getOrDefault(endpoint, Map.of());
+        Series series = ofEndpoint.get(method);
+        if (series == null) {
+            series = ofEndpoint.get(OTHER_METHOD);
         }
-        if (line != null && status >= 0 && status < STATUSES) {
-            line.of(status).observe(nanos / 1e9);
+        if (series != null && status >= 0 && status < STATUSES) {
+            series.of(status).observe(nanos / 1e9);
         }
     }
 
@@ -130,12 +130,12 @@ public final class HttpMetrics {
     }
 
     /** The data points of one endpoint and method, by status. */
-    private final class Line {
+    private final class Series {
         private final Endpoint endpoint;
         private final String method;
         private final AtomicReferenceArray<DistributionDataPoint> byStatus = new AtomicReferenceArray<>(STATUSES);
 
-        Line(Endpoint endpoint, String method) {
+        Series(Endpoint endpoint, String method) {
             this.endpoint = endpoint;
             this.method = method;
         }

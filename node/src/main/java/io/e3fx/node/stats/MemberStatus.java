@@ -39,7 +39,7 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
     public enum Role {
         LEADER,
         /** Another member is the leader. */
-        LED,
+        FOLLOWER,
         /** No leader is known. */
         LEADERLESS
     }
@@ -74,10 +74,10 @@ public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc)
      *
      * @param kind reads are counted per member, writes cluster-wide
      * @param action etcd's name for the operation
-     * @param times the total number of requests
-     * @param refused how many of them were rejected or found no key
+     * @param total the total number of requests
+     * @param failed how many of them were rejected or found no key
      */
-    public record Operation(Kind kind, String action, long times, long refused) {}
+    public record Operation(Kind kind, String action, long total, long failed) {}
 
     public enum Kind {
         READ,

@@ -17,12 +17,12 @@ final class MemberStatusMetrics {
     private MemberStatusMetrics() {}
 
     static List<MetricSnapshot> of(MemberStatus status) {
-        MemberStatusMetrics signs = new MemberStatusMetrics();
-        signs.identity(status.identity());
-        signs.raft(status.raft());
-        signs.store(status.store());
-        signs.mvcc(status.mvcc());
-        return signs.all;
+        MemberStatusMetrics metrics = new MemberStatusMetrics();
+        metrics.identity(status.identity());
+        metrics.raft(status.raft());
+        metrics.store(status.store());
+        metrics.mvcc(status.mvcc());
+        return metrics.all;
     }
 
     private void identity(MemberStatus.Identity identity) {
@@ -96,27 +96,27 @@ final class MemberStatusMetrics {
                 "etcd_debugging_store_reads",
                 "Total number of reads through this member.",
                 of(store, MemberStatus.Kind.READ),
-                MemberStatus.Operation::times);
+                MemberStatus.Operation::total);
         operations(
                 "etcd_debugging_store_reads_failed",
                 "Total number of reads through this member that found no key.",
                 of(store, MemberStatus.Kind.READ),
-                MemberStatus.Operation::refused);
+                MemberStatus.Operation::failed);
         operations(
                 "etcd_debugging_store_writes",
                 "Total number of writes in the cluster.",
                 of(store, MemberStatus.Kind.WRITE),
-                MemberStatus.Operation::times);
+                MemberStatus.Operation::total);
         operations(
                 "etcd_debugging_store_writes_failed",
                 "Total number of rejected writes in the cluster.",
                 of(store, MemberStatus.Kind.WRITE),
-                MemberStatus.Operation::refused);
+                MemberStatus.Operation::failed);
         counter(
                 "etcd_debugging_store_expires",
                 "Total number of expired keys and directories.",
                 of(store, MemberStatus.Kind.EXPIRY).stream()
-                        .mapToLong(MemberStatus.Operation::times)
+                        .mapToLong(MemberStatus.Operation::total)
                         .sum());
     }
 

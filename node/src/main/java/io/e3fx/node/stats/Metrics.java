@@ -27,7 +27,7 @@ public final class Metrics {
     private final CallMetrics calls = new CallMetrics(registry);
     private final PeerMetrics peers = new PeerMetrics(registry);
     private final RuntimeMetrics runtime = new RuntimeMetrics();
-    private final DistributionDataPoint logForced =
+    private final DistributionDataPoint logSynced =
             disk("etcd_disk_wal_fsync_duration_seconds", "Latency of Raft log fsync calls.");
     private final DistributionDataPoint snapshotTaken =
             disk("etcd_debugging_snap_save_total_duration_seconds", "Latency of writing and fsyncing a snapshot.");
@@ -75,8 +75,8 @@ public final class Metrics {
     }
 
     /** Records the duration of a Raft log fsync. */
-    public void logForced(Duration took) {
-        logForced.observe(took.toNanos() / 1e9);
+    public void logSynced(Duration took) {
+        logSynced.observe(took.toNanos() / 1e9);
     }
 
     /** Records the time taken to apply a log entry. */

@@ -53,7 +53,7 @@ public final class PeerMetrics {
     }
 
     /** Records the round-trip time of an append request or heartbeat. */
-    public void answered(String member, Duration roundTrip) {
+    public void succeeded(String member, Duration roundTrip) {
         peer(member).roundTrips().observe(roundTrip.toNanos() / 1e9);
     }
 

@@ -148,17 +148,17 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /** Whether the member has been permanently removed from its cluster. */
-    public boolean hasLeft() {
+    public boolean isRemoved() {
         return Files.exists(member.resolve(LEFT));
     }
 
     /** Records that the member has been permanently removed from its cluster. */
-    public void leave() throws IOException {
+    public void markRemoved() throws IOException {
         AtomicFile.write(member.resolve(LEFT), "This member was removed from its cluster.\n");
     }
 
-    /** Undoes {@link #leave}, for a member that has become a cluster of its own. */
-    public void forgetLeaving() throws IOException {
+    /** Undoes {@link #markRemoved}, for a member that has become a cluster of its own. */
+    public void clearRemoved() throws IOException {
         Files.deleteIfExists(member.resolve(LEFT));
     }
 
@@ -192,7 +192,7 @@ public final class DataFolder implements AutoCloseable {
     private static Identity identity(Path dataDir, Path log, Path file, IdentitySource source) throws IOException {
         Optional<Identity> known = Identity.read(file);
         if (known.isEmpty()) {
-            if (isOfEtcd(log, file.resolveSibling("snap"))) {
+            if (hasEtcdFiles(log, file.resolveSibling("snap"))) {
                 throw new IOException("data directory " + dataDir
                         + " contains etcd's own files, which a member cannot use in place: start a copy with 'e3fx up NAME --from "
                         + dataDir + "', or use an empty directory with --initial-snapshot");
@@ -214,7 +214,7 @@ public final class DataFolder implements AutoCloseable {
         boolean isSiblings = source.memberId()
                 .filter(_ -> identity.joined().isEmpty())
                 .filter(claimed -> !claimed.equals(identity.memberId()))
-                .filter(claimed -> identity.founding().member(claimed).isPresent())
+                .filter(claimed -> identity.initialMembership().member(claimed).isPresent())
                 .isPresent();
         if (!identity.name().equals(source.name()) || isSiblings) {
             throw new IOException("data directory " + dataDir + " belongs to member " + identity.name() + " ("
@@ -223,7 +223,7 @@ public final class DataFolder implements AutoCloseable {
         return identity;
     }
 
-    private static boolean isOfEtcd(Path log, Path snapshots) throws IOException {
+    private static boolean hasEtcdFiles(Path log, Path snapshots) throws IOException {
         if (Files.exists(snapshots.resolve("db"))) {
             return true;
         }

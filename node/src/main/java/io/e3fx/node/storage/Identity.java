@@ -2,7 +2,7 @@ package io.e3fx.node.storage;
 
 import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -31,27 +31,27 @@ import java.util.stream.Collectors;
  * @param incarnation the start time in milliseconds, or the previous value plus one if that is greater; distinguishes
  *     this run's batches from earlier ones
  */
-public record Identity(String name, Founders founders, Optional<MemberId> joined, DataId data, long incarnation) {
-    private static final String FOUNDER = "founder.";
+public record Identity(String name, InitialMembers initialMembers, Optional<MemberId> joined, DataId data, long incarnation) {
+    private static final String INITIAL_MEMBER_PREFIX = "founder.";
 
     public Identity {
-        if (joined.isEmpty() && !founders.peerUrlsByName().containsKey(name)) {
+        if (joined.isEmpty() && !initialMembers.peerUrlsByName().containsKey(name)) {
             throw new IllegalArgumentException("member " + name + " is not among the initial members "
-                    + founders.peerUrlsByName().keySet());
+                    + initialMembers.peerUrlsByName().keySet());
         }
     }
 
-    public Membership founding() {
-        return founders.membership();
+    public Membership initialMembership() {
+        return initialMembers.membership();
     }
 
     public MemberId memberId() {
         return joined.orElseGet(
-                () -> MemberId.founding(founders.peerUrlsByName().getOrDefault(name, List.of()), founders.token()));
+                () -> MemberId.initial(initialMembers.peerUrlsByName().getOrDefault(name, List.of()), initialMembers.token()));
     }
 
     Identity startedAt(long nowMillis) {
-        return new Identity(name, founders, joined, data, Math.max(incarnation + 1, nowMillis));
+        return new Identity(name, initialMembers, joined, data, Math.max(incarnation + 1, nowMillis));
     }
 
     /**
@@ -67,10 +67,10 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
         Properties lines = new Properties();
         try (InputStream in = Files.newInputStream(file)) {
             lines.load(new StringReader(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-            SortedMap<String, List<MemberUrl>> founders = new TreeMap<>();
+            SortedMap<String, List<MemberUrl>> initialMembers = new TreeMap<>();
             for (String key : lines.stringPropertyNames()) {
-                if (key.startsWith(FOUNDER)) {
-                    founders.put(key.substring(FOUNDER.length()), urls(lines.getProperty(key)));
+                if (key.startsWith(INITIAL_MEMBER_PREFIX)) {
+                    initialMembers.put(key.substring(INITIAL_MEMBER_PREFIX.length()), urls(lines.getProperty(key)));
                 }
             }
             long incarnation = Long.parseLong(line(lines, "incarnation"));
@@ -78,7 +78,7 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
                     Optional.ofNullable(lines.getProperty("member")).map(text -> valid(MemberId.parse(text), "member"));
             return Optional.of(new Identity(
                     line(lines, "name"),
-                    new Founders(line(lines, "token"), founders),
+                    new InitialMembers(line(lines, "token"), initialMembers),
                     joined,
                     valid(DataId.parse(line(lines, "data")), "data"),
                     incarnation));
@@ -90,13 +90,13 @@ public record Identity(String name, Founders founders, Optional<MemberId> joined
     void write(Path file) throws IOException {
         Map<String, String> lines = new TreeMap<>();
         lines.put("name", name);
-        lines.put("token", founders.token());
+        lines.put("token", initialMembers.token());
         lines.put("incarnation", Long.toString(incarnation));
         lines.put("data", data.text());
         joined.ifPresent(id -> lines.put("member", id.text()));
-        founders.peerUrlsByName()
-                .forEach((founder, urls) -> lines.put(
-                        FOUNDER + founder, urls.stream().map(MemberUrl::text).collect(Collectors.joining(","))));
+        initialMembers.peerUrlsByName()
+                .forEach((memberName, urls) -> lines.put(
+                        INITIAL_MEMBER_PREFIX + memberName, urls.stream().map(MemberUrl::text).collect(Collectors.joining(","))));
         StringBuilder text = new StringBuilder("# Whose data this is. Written by the member; not to be edited.\n");
         lines.forEach((key, value) -> text.append(escaped(key, "=:#!"))
                 .append('=')

@@ -29,16 +29,16 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager signed;
     private final Optional<X509CRL> revoked;
     private final AllowedName allowed;
-    private final Consumer<String> refused;
+    private final Consumer<String> onRejected;
     private final boolean verifiesServers;
 
     private CertificateCheck(
-            X509ExtendedTrustManager signed, Optional<X509CRL> revoked, Clients clients, Consumer<String> refused) {
+            X509ExtendedTrustManager signed, Optional<X509CRL> revoked, Clients clients, Consumer<String> onRejected) {
         this.signed = signed;
         this.revoked = revoked;
         this.allowed = clients.allowed();
         this.verifiesServers = clients.certificates() != TlsSettings.Certificates.UNVERIFIED;
-        this.refused = refused;
+        this.onRejected = onRejected;
     }
 
     /** The standard verification of the certificate chain. */
@@ -50,15 +50,15 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     /**
      * Adds revocation and name checks to a trust manager.
      *
-     * @param refused receives the reason when a certificate is rejected
+     * @param onRejected receives the reason when a certificate is rejected
      * @throws IOException with a one-line message for the user if the CRL cannot be read
      */
-    static CertificateCheck of(Clients clients, X509ExtendedTrustManager signed, Consumer<String> refused)
+    static CertificateCheck of(Clients clients, X509ExtendedTrustManager signed, Consumer<String> onRejected)
             throws IOException {
         Optional<X509CRL> revoked = clients.revoked().isPresent()
                 ? Optional.of(list(clients.revoked().get()))
                 : Optional.empty();
-        return new CertificateCheck(signed, revoked, clients, refused);
+        return new CertificateCheck(signed, revoked, clients, onRejected);
     }
 
     @Override
@@ -109,7 +109,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
             signatures.check();
             check(chain);
         } catch (CertificateException e) {
-            refused.accept(String.valueOf(e.getMessage()));
+            onRejected.accept(String.valueOf(e.getMessage()));
             throw e;
         }
     }
@@ -140,7 +140,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
 
     private static boolean isIssuedForAny(X509Certificate certificate, List<String> names) throws CertificateException {
         for (String name : names) {
-            if (!name.isEmpty() && CertificateName.isMadeOutTo(certificate, name)) {
+            if (!name.isEmpty() && CertificateName.isIssuedFor(certificate, name)) {
                 return true;
             }
         }

@@ -18,7 +18,7 @@ final class CertificateName {
      * Returns whether the host name or IP address matches a subject alternative name. A leading {@code *.} matches one
      * label. The common name is ignored.
      */
-    static boolean isMadeOutTo(X509Certificate certificate, String host) throws CertificateParsingException {
+    static boolean isIssuedFor(X509Certificate certificate, String host) throws CertificateParsingException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         if (names == null) {
             return false;

@@ -33,7 +33,7 @@ final class CipherSuites {
             }
             suites.add(known);
         }
-        offered.stream().filter(CipherSuites::isOfTls13).forEach(suites::add);
+        offered.stream().filter(CipherSuites::isTls13).forEach(suites::add);
         return List.copyOf(suites);
     }
 
@@ -45,12 +45,12 @@ final class CipherSuites {
         }
     }
 
-    private static boolean isOfTls13(String suite) {
+    private static boolean isTls13(String suite) {
         return suite.startsWith("TLS_AES_") || suite.startsWith("TLS_CHACHA20_");
     }
 
     private static boolean isModern(String suite) {
-        return isOfTls13(suite)
+        return isTls13(suite)
                 || (suite.startsWith("TLS_ECDHE_") && (suite.contains("_GCM_") || suite.contains("_CHACHA20_")));
     }
 }

@@ -17,11 +17,11 @@ public final class PeerTls {
     private final TlsSettings files;
     private final Reloaded<TlsCredentials> credentials;
     private final List<String> cipherSuites;
-    private final AtomicReference<String> lastRefusal = new AtomicReference<>("");
+    private final AtomicReference<String> lastRejection = new AtomicReference<>("");
 
     private PeerTls(TlsSettings files) throws IOException {
         this.files = files;
-        this.credentials = new Reloaded<>(TlsCredentials.paths(files), () -> TlsCredentials.read(files, this::refused));
+        this.credentials = new Reloaded<>(TlsCredentials.paths(files), () -> TlsCredentials.read(files, this::logRejection));
         this.cipherSuites = CipherSuites.of(files);
     }
 
@@ -66,8 +66,8 @@ public final class PeerTls {
         return credentials.value();
     }
 
-    private void refused(String reason) {
-        if (!reason.equals(lastRefusal.getAndSet(reason))) {
+    private void logRejection(String reason) {
+        if (!reason.equals(lastRejection.getAndSet(reason))) {
             LOG.warn("rejected a peer certificate: {}", reason);
         }
     }

@@ -1,7 +1,7 @@
 package io.e3fx.node.tls;
 
 import static io.e3fx.pem.Der.element;
-import static io.e3fx.pem.Der.joined;
+import static io.e3fx.pem.Der.concat;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.e3fx.files.AtomicFile;
@@ -120,7 +120,7 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(keys.getPrivate());
         signature.update(content);
-        return sequence(content, hex(ECDSA_WITH_SHA_256), element(BITS, joined(new byte[1], signature.sign())));
+        return sequence(content, hex(ECDSA_WITH_SHA_256), element(BITS, concat(new byte[1], signature.sign())));
     }
 
     private static byte[] alternativeName(String host) {
@@ -138,7 +138,7 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
     }
 
     private static byte[] sequence(byte[]... elements) {
-        return element(SEQUENCE, joined(elements));
+        return element(SEQUENCE, concat(elements));
     }
 
     private static byte[] hex(String digits) {

@@ -35,14 +35,14 @@ public final class ServerTls {
     public SSLEngine newEngine() {
         SSLEngine engine = context.value().createSSLEngine();
         engine.setUseClientMode(false);
-        engine.setNeedClientAuth(files.clients().certificates() != Certificates.NOT_ASKED);
+        engine.setNeedClientAuth(files.clients().certificates() != Certificates.NOT_REQUESTED);
         engine.setEnabledProtocols(files.versions().protocols().toArray(String[]::new));
         engine.setEnabledCipherSuites(cipherSuites);
         return engine;
     }
 
     /** {@return whether the common name of a client certificate identifies a user} */
-    public boolean namesUsers() {
+    public boolean authenticatesUsers() {
         return files.clients().certificates() == Certificates.NAMES_USER;
     }
 

@@ -33,7 +33,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         return Stream.of(
                         Stream.of(files.certificate(), files.key()),
                         files.outgoing().stream().flatMap(pair -> Stream.of(pair.certificate(), pair.key())),
-                        clients.trustedAuthorities().stream(),
+                        clients.trustedCas().stream(),
                         clients.revoked().stream())
                 .flatMap(path -> path)
                 .toList();
@@ -42,24 +42,24 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
     /**
      * Loads the files.
      *
-     * @param refused receives the reason when a certificate is rejected
+     * @param onRejected receives the reason when a certificate is rejected
      * @throws IOException with a one-line message for the user if a file is unreadable or a key does not match its
      *     certificate
      */
-    static TlsCredentials read(TlsSettings files, Consumer<String> refused) throws IOException {
+    static TlsCredentials read(TlsSettings files, Consumer<String> onRejected) throws IOException {
         try {
             X509ExtendedKeyManager keys = keys(files.certificate(), files.key());
             if (files.outgoing().isPresent()) {
                 TlsSettings.KeyPair outgoing = files.outgoing().get();
                 keys = new KeysByRole(keys, keys(outgoing.certificate(), outgoing.key()));
             }
-            return new TlsCredentials(keys, trust(files.clients(), refused));
+            return new TlsCredentials(keys, trust(files.clients(), onRejected));
         } catch (GeneralSecurityException e) {
             throw new IOException("tls: " + e.getMessage() + " (" + files.certificate() + ")", e);
         }
     }
 
-    private static boolean fits(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+    private static boolean matches(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
             return false;
         }
@@ -82,7 +82,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
             throws GeneralSecurityException, IOException {
         List<X509Certificate> chain = Pem.certificates(certificate);
         PrivateKey key = Pem.privateKey(keyFile);
-        if (!fits(key, chain.getFirst())) {
+        if (!matches(key, chain.getFirst())) {
             throw new IOException("tls: private key does not match public key (" + keyFile + ", " + certificate + ")");
         }
         char[] none = {};
@@ -98,21 +98,21 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         throw new IllegalStateException("no X509ExtendedKeyManager is available");
     }
 
-    private static X509ExtendedTrustManager trust(Clients clients, Consumer<String> refused)
+    private static X509ExtendedTrustManager trust(Clients clients, Consumer<String> onRejected)
             throws GeneralSecurityException, IOException {
-        KeyStore authorities = null;
-        if (clients.trustedAuthorities().isPresent()) {
-            authorities = emptyStore();
-            for (X509Certificate authority :
-                    Pem.certificates(clients.trustedAuthorities().get())) {
-                authorities.setCertificateEntry("authority " + authorities.size(), authority);
+        KeyStore trustStore = null;
+        if (clients.trustedCas().isPresent()) {
+            trustStore = emptyStore();
+            for (X509Certificate ca :
+                    Pem.certificates(clients.trustedCas().get())) {
+                trustStore.setCertificateEntry("authority " + trustStore.size(), ca);
             }
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(authorities);
+        factory.init(trustStore);
         for (TrustManager manager : factory.getTrustManagers()) {
             if (manager instanceof X509ExtendedTrustManager signed) {
-                return CertificateCheck.of(clients, signed, refused);
+                return CertificateCheck.of(clients, signed, onRejected);
             }
         }
         throw new IllegalStateException("no X509ExtendedTrustManager is available");

@@ -42,13 +42,13 @@ public record TlsSettings(
      * Client verification settings.
      *
      * @param certificates whether clients must present a certificate; the other components apply only if they must
-     * @param trustedAuthorities the CA certificates in PEM; empty to use the system CAs
+     * @param trustedCas the CA certificates in PEM; empty to use the system CAs
      * @param revoked a CRL in PEM or DER
      * @param allowed the name that a client certificate must have
      */
     public record Clients(
             Certificates certificates,
-            Optional<Path> trustedAuthorities,
+            Optional<Path> trustedCas,
             Optional<Path> revoked,
             AllowedName allowed) {}
 
@@ -84,7 +84,7 @@ public record TlsSettings(
     /** Whether clients must present a certificate. */
     public enum Certificates {
         /** No client certificate is requested. */
-        NOT_ASKED,
+        NOT_REQUESTED,
         /**
          * No client certificate is requested, and a connecting member accepts any server certificate ({@code
          * --peer-auto-tls}).

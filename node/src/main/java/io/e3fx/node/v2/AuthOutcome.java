@@ -13,5 +13,5 @@ public sealed interface AuthOutcome {
     /** A user or role was deleted, or auth was enabled or disabled. */
     record Done() implements AuthOutcome {}
 
-    record Refused(AuthRefusal refusal) implements AuthOutcome {}
+    record Rejected(AuthRejection rejection) implements AuthOutcome {}
 }

@@ -16,11 +16,11 @@ public sealed interface Content {
     record FolderInPlace() implements Content {}
 
     /** File content, the only kind that an update or compare-and-swap can write. */
-    sealed interface OfFile extends Content {}
+    sealed interface FileContent extends Content {}
 
     /** A file with this value. */
-    record Value(Bytes bytes) implements OfFile {}
+    record Value(Bytes bytes) implements FileContent {}
 
     /** Keeps the current content ({@code refresh=true}): only the expiry changes, and watchers are not notified. */
-    record Same() implements OfFile {}
+    record Same() implements FileContent {}
 }

@@ -47,12 +47,12 @@ public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, lon
     }
 
     /** Drops the oldest events until the rest fit in the given size. The newest event is always retained. */
-    EventHistory within(long mostBytes) {
-        EventHistory kept = this;
-        while (kept.bytes > mostBytes && kept.events.size() > 1) {
-            kept = kept.from(kept.events.firstKey() + 1);
+    EventHistory within(long maxBytes) {
+        EventHistory retained = this;
+        while (retained.bytes > maxBytes && retained.events.size() > 1) {
+            retained = retained.from(retained.events.firstKey() + 1);
         }
-        return kept;
+        return retained;
     }
 
     /** The history without the events before {@code index}. */
@@ -60,13 +60,13 @@ public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, lon
         if (index <= oldestIndex) {
             return this;
         }
-        TreePMap<Long, V2Event> kept = events;
-        long keptBytes = bytes;
-        while (!kept.isEmpty() && kept.firstKey() < index) {
-            keptBytes -= KeyFootprint.of(kept.firstEntry().getValue());
-            kept = kept.minusFirstEntry();
+        TreePMap<Long, V2Event> retained = events;
+        long retainedBytes = bytes;
+        while (!retained.isEmpty() && retained.firstKey() < index) {
+            retainedBytes -= KeyFootprint.of(retained.firstEntry().getValue());
+            retained = retained.minusFirstEntry();
         }
-        return new EventHistory(kept, index, etcdIndex, keptBytes);
+        return new EventHistory(retained, index, etcdIndex, retainedBytes);
     }
 
     /**

@@ -10,7 +10,7 @@ public sealed interface KeyChange {
     record Done(V2Store next, Applied applied) implements KeyChange {}
 
     /** A rejected write, which leaves the keyspace and its index unchanged. */
-    record Refused(StoreError error) implements KeyChange {}
+    record Rejected(StoreError error) implements KeyChange {}
 
     /**
      * An event and the subtree that it removed. When a directory is deleted, a watcher of a key inside it is notified
@@ -20,7 +20,7 @@ public sealed interface KeyChange {
      */
     record Applied(V2Event event, TreeNode removed) {
         /** True when {@code key} was below the removed directory. */
-        public boolean tookAway(KeyPath key) {
+        public boolean removedDescendant(KeyPath key) {
             KeyPath top = event.node().key();
             return event.isRemoval()
                     && key.depth() > top.depth()

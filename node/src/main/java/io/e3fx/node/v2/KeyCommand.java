@@ -14,10 +14,10 @@ public sealed interface KeyCommand {
     record CreateInOrder(KeyPath directory, Content content, Expiry expiry) implements KeyCommand {}
 
     /** Updates an existing node ({@code prevExist=true}). */
-    record Update(KeyPath key, Content.OfFile content, Expiry expiry) implements KeyCommand {}
+    record Update(KeyPath key, Content.FileContent content, Expiry expiry) implements KeyCommand {}
 
     /** Changes a file if the condition holds. */
-    record CompareAndSwap(KeyPath key, V2Condition condition, Content.OfFile content, Expiry expiry)
+    record CompareAndSwap(KeyPath key, V2Condition condition, Content.FileContent content, Expiry expiry)
             implements KeyCommand {}
 
     record Delete(KeyPath key, Deletion deletion) implements KeyCommand {}

@@ -6,5 +6,5 @@ public sealed interface KeyOutcome {
     record Done(V2Event event) implements KeyOutcome {}
 
     /** A v2 error: a normal result that is sent to the client, never thrown. */
-    record Refused(StoreError error) implements KeyOutcome {}
+    record Rejected(StoreError error) implements KeyOutcome {}
 }

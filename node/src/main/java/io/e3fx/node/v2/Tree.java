@@ -53,7 +53,7 @@ final class Tree {
         spine.add(root);
         for (int i = 0; i < path.depth() - 1; i++) {
             TreeNode child = directory.children().get(path.names().get(i));
-            directory = child instanceof Directory there ? there : Directory.empty(newIndex, Expiry.NEVER);
+            directory = child instanceof Directory existing ? existing : Directory.empty(newIndex, Expiry.NEVER);
             spine.add(directory);
         }
         return spine;

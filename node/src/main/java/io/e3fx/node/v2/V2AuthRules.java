@@ -15,7 +15,7 @@ final class V2AuthRules {
      * The keys that etcd creates before its first auth write: the auth, user and role directories, and the enabled
      * flag.
      */
-    private static final int FOUNDING_WRITES = 4;
+    private static final int INITIAL_WRITES = 4;
 
     private V2AuthRules() {}
 
@@ -34,17 +34,17 @@ final class V2AuthRules {
     }
 
     private static Transition put(Auth auth, V2AuthChange.PutUser put) {
-        Optional<V2User> there = auth.user(put.name());
-        if (there.isPresent() && put.roles().isEmpty()) {
+        Optional<V2User> existing = auth.user(put.name());
+        if (existing.isPresent() && put.roles().isEmpty()) {
             return update(auth, new V2AuthChange.UpdateUser(put.name(), put.password(), List.of(), List.of()));
         }
         if (put.password().isEmpty()) {
-            return refused(
+            return rejected(
                     auth,
-                    new AuthRefusal.Invalid("auth: Cannot create user " + put.name() + " with an empty password"));
+                    new AuthRejection.Invalid("auth: Cannot create user " + put.name() + " with an empty password"));
         }
-        if (there.isPresent()) {
-            return refusedInWriting(auth, new AuthRefusal.Conflict("auth: User " + put.name() + " already exists."));
+        if (existing.isPresent()) {
+            return rejectedOnWrite(auth, new AuthRejection.Conflict("auth: User " + put.name() + " already exists."));
         }
         V2User user = new V2User(put.name(), put.password().get(), put.roles()).withRootsRole();
         return written(auth, auth.with(user), new AuthOutcome.UserCreated(user));
@@ -52,54 +52,54 @@ final class V2AuthRules {
 
     private static Transition update(Auth auth, V2AuthChange.UpdateUser update) {
         String name = update.name();
-        Optional<V2User> there = auth.user(name);
-        if (there.isEmpty()) {
-            return refused(auth, new AuthRefusal.Missing("auth: User " + name + " does not exist."));
+        Optional<V2User> existing = auth.user(name);
+        if (existing.isEmpty()) {
+            return rejected(auth, new AuthRejection.Missing("auth: User " + name + " does not exist."));
         }
-        V2User old = there.get();
+        V2User old = existing.get();
         TreeSet<String> roles = new TreeSet<>(TextOrder.BY_UTF8_BYTES);
         roles.addAll(old.roles().texts());
         for (String role : update.grant()) {
             if (!roles.add(role)) {
-                return refused(auth, conflict("Granting duplicate role", role, name));
+                return rejected(auth, conflict("Granting duplicate role", role, name));
             }
         }
         for (String role : update.revoke()) {
             if (!roles.remove(role)) {
-                return refused(auth, conflict("Revoking ungranted role", role, name));
+                return rejected(auth, conflict("Revoking ungranted role", role, name));
             }
         }
         V2PasswordHash password = update.password().orElse(old.password());
         V2User user = new V2User(name, password, TextList.of(List.copyOf(roles)));
         if (user.equals(old)) {
-            return refused(
+            return rejected(
                     auth,
-                    new AuthRefusal.Invalid(
+                    new AuthRejection.Invalid(
                             "auth: User not updated. Use grant/revoke/password to update the" + " user."));
         }
         return written(auth, auth.with(user), new AuthOutcome.UserUpdated(user));
     }
 
-    private static AuthRefusal conflict(String what, String role, String user) {
-        return new AuthRefusal.Conflict("auth: " + what + " " + role + " for user " + user);
+    private static AuthRejection conflict(String what, String role, String user) {
+        return new AuthRejection.Conflict("auth: " + what + " " + role + " for user " + user);
     }
 
     private static Transition deleteUser(Auth auth, String name) {
         if (auth.isEnabled() && name.equals(V2User.ROOT)) {
-            return refused(auth, new AuthRefusal.Forbidden("auth: Cannot delete root user while auth is enabled."));
+            return rejected(auth, new AuthRejection.Forbidden("auth: Cannot delete root user while auth is enabled."));
         }
         if (auth.user(name).isEmpty()) {
-            return refusedInWriting(auth, new AuthRefusal.Missing("auth: User " + name + " does not exist"));
+            return rejectedOnWrite(auth, new AuthRejection.Missing("auth: User " + name + " does not exist"));
         }
         return written(auth, auth.withoutUser(name), new AuthOutcome.Done());
     }
 
     private static Transition create(Auth auth, V2Role role) {
         if (role.isRoot()) {
-            return refused(auth, isRoot());
+            return rejected(auth, isRoot());
         }
         if (auth.role(role.name()).isPresent()) {
-            return refusedInWriting(auth, new AuthRefusal.Conflict("auth: Role " + role.name() + " already exists."));
+            return rejectedOnWrite(auth, new AuthRejection.Conflict("auth: Role " + role.name() + " already exists."));
         }
         return written(auth, auth.with(role), new AuthOutcome.RoleCreated(role));
     }
@@ -107,17 +107,17 @@ final class V2AuthRules {
     private static Transition update(Auth auth, V2AuthChange.UpdateRole update) {
         String name = update.name();
         if (name.equals(V2Role.ROOT.name())) {
-            return refused(auth, isRoot());
+            return rejected(auth, isRoot());
         }
-        Optional<V2Role> there = auth.role(name);
-        if (there.isEmpty()) {
-            return refused(auth, new AuthRefusal.Missing("auth: Role " + name + " does not exist."));
+        Optional<V2Role> existing = auth.role(name);
+        if (existing.isEmpty()) {
+            return rejected(auth, new AuthRejection.Missing("auth: Role " + name + " does not exist."));
         }
-        V2Permissions permissions = there.get().permissions();
+        V2Permissions permissions = existing.get().permissions();
         if (update.grant().isPresent()) {
             V2Permissions.Changed granted = permissions.grant(update.grant().get());
-            if (granted.refusal().isPresent()) {
-                return refused(auth, granted.refusal().get());
+            if (granted.rejection().isPresent()) {
+                return rejected(auth, granted.rejection().get());
             }
             permissions = granted.permissions();
         }
@@ -125,33 +125,33 @@ final class V2AuthRules {
             permissions = permissions.revoke(update.revoke().get());
         }
         V2Role role = new V2Role(name, permissions);
-        if (role.equals(there.get())) {
-            return refused(
-                    auth, new AuthRefusal.Invalid("auth: Role not updated. Use grant/revoke to update the role."));
+        if (role.equals(existing.get())) {
+            return rejected(
+                    auth, new AuthRejection.Invalid("auth: Role not updated. Use grant/revoke to update the role."));
         }
         return written(auth, auth.with(role), new AuthOutcome.RoleUpdated(role));
     }
 
     private static Transition deleteRole(Auth auth, String name) {
         if (name.equals(V2Role.ROOT.name())) {
-            return refused(auth, isRoot());
+            return rejected(auth, isRoot());
         }
         if (auth.role(name).isEmpty()) {
-            return refusedInWriting(auth, new AuthRefusal.Missing("auth: Role " + name + " doesn't exist."));
+            return rejectedOnWrite(auth, new AuthRejection.Missing("auth: Role " + name + " doesn't exist."));
         }
         return written(auth, auth.withoutRole(name), new AuthOutcome.Done());
     }
 
-    private static AuthRefusal isRoot() {
-        return new AuthRefusal.Forbidden("auth: Cannot modify role root: is root role.");
+    private static AuthRejection isRoot() {
+        return new AuthRejection.Forbidden("auth: Cannot modify role root: is root role.");
     }
 
     private static Transition enable(Auth auth) {
         if (auth.isEnabled()) {
-            return refused(auth, new AuthRefusal.Conflict("auth: already enabled"));
+            return rejected(auth, new AuthRejection.Conflict("auth: already enabled"));
         }
         if (auth.user(V2User.ROOT).isEmpty()) {
-            return refused(auth, new AuthRefusal.Conflict("auth: No root user available, please create one"));
+            return rejected(auth, new AuthRejection.Conflict("auth: No root user available, please create one"));
         }
         Auth enabled = auth.withPhase(Phase.ENABLED);
         return auth.role(V2Role.GUEST.name()).isPresent()
@@ -162,27 +162,27 @@ final class V2AuthRules {
     private static Transition disable(Auth auth) {
         return auth.isEnabled()
                 ? written(auth, auth.withPhase(Phase.DISABLED), new AuthOutcome.Done())
-                : refused(auth, new AuthRefusal.Conflict("auth: already disabled"));
+                : rejected(auth, new AuthRejection.Conflict("auth: already disabled"));
     }
 
     private static Transition written(Auth auth, Auth next, AuthOutcome outcome) {
-        return new Transition(founded(next), foundingWrites(auth) + 1, outcome);
+        return new Transition(initialized(next), initialWrites(auth) + 1, outcome);
     }
 
-    private static Transition refused(Auth auth, AuthRefusal refusal) {
-        return new Transition(auth, 0, new AuthOutcome.Refused(refusal));
+    private static Transition rejected(Auth auth, AuthRejection rejection) {
+        return new Transition(auth, 0, new AuthOutcome.Rejected(rejection));
     }
 
     /** An error that etcd detects only when it writes, so the auth directories are created anyway. */
-    private static Transition refusedInWriting(Auth auth, AuthRefusal refusal) {
-        return new Transition(founded(auth), foundingWrites(auth), new AuthOutcome.Refused(refusal));
+    private static Transition rejectedOnWrite(Auth auth, AuthRejection rejection) {
+        return new Transition(initialized(auth), initialWrites(auth), new AuthOutcome.Rejected(rejection));
     }
 
-    private static int foundingWrites(Auth auth) {
-        return auth.phase() == Phase.UNTOUCHED ? FOUNDING_WRITES : 0;
+    private static int initialWrites(Auth auth) {
+        return auth.phase() == Phase.UNTOUCHED ? INITIAL_WRITES : 0;
     }
 
-    private static Auth founded(Auth auth) {
+    private static Auth initialized(Auth auth) {
         return auth.phase() == Phase.UNTOUCHED ? auth.withPhase(Phase.DISABLED) : auth;
     }
 }

@@ -76,11 +76,11 @@ public record V2Permissions(TextList read, TextList write) {
     }
 
     /** The result of a grant: the resulting permissions, and the error if it was rejected. */
-    record Changed(V2Permissions permissions, Optional<AuthRefusal> refusal) {}
+    record Changed(V2Permissions permissions, Optional<AuthRejection> rejection) {}
 
     private Changed duplicate(String kind, String pattern) {
         String message = "auth: Granting duplicate " + kind + " permission " + pattern;
-        return new Changed(this, Optional.of(new AuthRefusal.Conflict(message)));
+        return new Changed(this, Optional.of(new AuthRejection.Conflict(message)));
     }
 
     private static TreeSet<String> sorted(TextList list) {

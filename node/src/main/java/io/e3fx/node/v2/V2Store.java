@@ -41,7 +41,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
      * Consumes an index for a change outside the keyspace, such as a membership change (case
      * cluster-member-add-remove).
      */
-    public V2Store withIndexTaken() {
+    public V2Store withIndexConsumed() {
         return new V2Store(root, expirations, history.withoutEventAt(etcdIndex() + 1));
     }
 
@@ -59,8 +59,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /** Trims the history to the given size, retaining at least the newest event. */
-    public V2Store withHistoryWithin(long mostBytes) {
-        return history.bytes() <= mostBytes ? this : new V2Store(root, expirations, history.within(mostBytes));
+    public V2Store withHistoryWithin(long maxBytes) {
+        return history.bytes() <= maxBytes ? this : new V2Store(root, expirations, history.within(maxBytes));
     }
 
     public Lookup get(KeyPath path) {
@@ -96,9 +96,9 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             case Lookup.Missing(StoreError error) ->
                 mayCreate(error, content)
                         ? create(Action.SET, path, content, expiry, now)
-                        : new KeyChange.Refused(error);
-            case Lookup.Found _ when path.isRoot() -> refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
-            case Lookup.Found(Directory _) -> refused(V2ErrorCode.NOT_A_FILE, path);
+                        : new KeyChange.Rejected(error);
+            case Lookup.Found _ when path.isRoot() -> rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path);
+            case Lookup.Found(Directory _) -> rejected(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(File old) -> {
                 TreeNode node = node(content, old, etcdIndex() + 1, expiry);
                 yield replaced(Action.SET, path, old, node, visibility(content), now);
@@ -112,13 +112,13 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
      */
     public KeyChange create(KeyPath path, Content content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
-            return refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
+            return rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
         return switch (get(path)) {
             case Lookup.Missing(StoreError error)
             when error.code() == V2ErrorCode.KEY_NOT_FOUND -> create(Action.CREATE, path, content, expiry, now);
-            case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
-            case Lookup.Found _ -> refused(V2ErrorCode.KEY_ALREADY_EXISTS, path);
+            case Lookup.Missing(StoreError error) -> new KeyChange.Rejected(error);
+            case Lookup.Found _ -> rejected(V2ErrorCode.KEY_ALREADY_EXISTS, path);
         };
     }
 
@@ -129,15 +129,15 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /** Updates an existing file's value and expiry, or an existing directory's expiry. */
-    public KeyChange update(KeyPath path, Content.OfFile content, Expiry expiry, Instant now) {
+    public KeyChange update(KeyPath path, Content.FileContent content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
-            return refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
+            return rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
         return switch (get(path)) {
-            case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
+            case Lookup.Missing(StoreError error) -> new KeyChange.Rejected(error);
             case Lookup.Found(Directory _)
             when content instanceof Content.Value(Bytes value) && !value.isEmpty() ->
-                refused(V2ErrorCode.NOT_A_FILE, path);
+                rejected(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old) -> {
                 // The response shows the new index, but the stored directory keeps its old one (case update-dir).
                 Directory next = old.expiring(expiry);
@@ -156,8 +156,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
 
     /** Changes a file if {@code condition} holds for it. */
     public KeyChange compareAndSwap(
-            KeyPath path, V2Condition condition, Content.OfFile content, Expiry expiry, Instant now) {
-        return ifHolds(path, condition, refused(V2ErrorCode.ROOT_IS_READ_ONLY, path), old -> {
+            KeyPath path, V2Condition condition, Content.FileContent content, Expiry expiry, Instant now) {
+        return ifHolds(path, condition, rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path), old -> {
             TreeNode node = file(content, old, etcdIndex() + 1, old.createdIndex(), expiry);
             return replaced(Action.COMPARE_AND_SWAP, path, old, node, visibility(content), now);
         });
@@ -169,21 +169,21 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         return ifHolds(
                 path,
                 condition,
-                new KeyChange.Refused(rootError),
+                new KeyChange.Rejected(rootError),
                 old -> removed(Action.COMPARE_AND_DELETE, path, old, now));
     }
 
     /** Removes a file, or a directory as far as {@code deletion} allows. */
     public KeyChange delete(KeyPath path, Deletion deletion, Instant now) {
         if (path.isRoot()) {
-            return refused(V2ErrorCode.ROOT_IS_READ_ONLY, path);
+            return rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
         return switch (get(path)) {
-            case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
-            case Lookup.Found(Directory _) when deletion == Deletion.FILE -> refused(V2ErrorCode.NOT_A_FILE, path);
+            case Lookup.Missing(StoreError error) -> new KeyChange.Rejected(error);
+            case Lookup.Found(Directory _) when deletion == Deletion.FILE -> rejected(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old)
             when deletion != Deletion.RECURSIVE && !old.children().isEmpty() ->
-                refused(V2ErrorCode.DIRECTORY_NOT_EMPTY, path);
+                rejected(V2ErrorCode.DIRECTORY_NOT_EMPTY, path);
             case Lookup.Found(TreeNode old) -> removed(Action.DELETE, path, old, now);
         };
     }
@@ -216,16 +216,16 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     private KeyChange ifHolds(
-            KeyPath path, V2Condition condition, KeyChange rootRefusal, Function<File, KeyChange> action) {
+            KeyPath path, V2Condition condition, KeyChange rootRejection, Function<File, KeyChange> action) {
         if (path.isRoot()) {
-            return rootRefusal;
+            return rootRejection;
         }
         return switch (get(path)) {
-            case Lookup.Missing(StoreError error) -> new KeyChange.Refused(error);
-            case Lookup.Found(Directory _) -> refused(V2ErrorCode.NOT_A_FILE, path);
+            case Lookup.Missing(StoreError error) -> new KeyChange.Rejected(error);
+            case Lookup.Found(Directory _) -> rejected(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(File old)
             when !condition.holdsFor(old) ->
-                new KeyChange.Refused(
+                new KeyChange.Rejected(
                         new StoreError(V2ErrorCode.COMPARE_FAILED, condition.differenceFrom(old), etcdIndex()));
             case Lookup.Found(File old) -> action.apply(old);
         };
@@ -278,11 +278,11 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     private static TreeNode node(Content content, File old, long index, Expiry expiry) {
         return switch (content) {
             case Content.Folder(), Content.FolderInPlace() -> Directory.empty(index, expiry);
-            case Content.OfFile of -> file(of, old, index, index, expiry);
+            case Content.FileContent of -> file(of, old, index, index, expiry);
         };
     }
 
-    private static File file(Content.OfFile content, File old, long modifiedIndex, long createdIndex, Expiry expiry) {
+    private static File file(Content.FileContent content, File old, long modifiedIndex, long createdIndex, Expiry expiry) {
         Bytes value = switch (content) {
             case Content.Value(Bytes bytes) -> bytes;
             case Content.Same() -> old.value();
@@ -297,7 +297,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    private KeyChange refused(V2ErrorCode code, KeyPath path) {
-        return new KeyChange.Refused(StoreError.at(code, path, etcdIndex()));
+    private KeyChange rejected(V2ErrorCode code, KeyPath path) {
+        return new KeyChange.Rejected(StoreError.at(code, path, etcdIndex()));
     }
 }

@@ -33,11 +33,11 @@ public record WatchScope(KeyPath key, Depth depth) {
         }
         KeyPath changed = event.node().key();
         boolean fits = depth == Depth.NODE ? key.equals(changed) : key.isAtOrAbove(changed);
-        boolean directoryWentAway = event.isRemoval() && event.node().isDirectory();
-        return fits || (directoryWentAway && beginsLike(changed));
+        boolean isDirectoryRemoval = event.isRemoval() && event.node().isDirectory();
+        return fits || (isDirectoryRemoval && startsWith(changed));
     }
 
-    private boolean beginsLike(KeyPath prefix) {
+    private boolean startsWith(KeyPath prefix) {
         Bytes mine = key.text();
         Bytes theirs = prefix.text();
         if (mine.length() < theirs.length()) {

@@ -20,7 +20,7 @@ public record AuthStore(
     public static final AuthStore EMPTY = new AuthStore(false, 1, TreePMap.empty(), TreePMap.empty());
 
     /** The result of a command: the resulting store, and the error if it was rejected. */
-    public record Transition(AuthStore next, Optional<V3Refusal> refusal) {}
+    public record Transition(AuthStore next, Optional<V3Rejection> rejection) {}
 
     public Optional<V3User> user(String name) {
         return Optional.ofNullable(users.get(name));
@@ -64,51 +64,51 @@ public record AuthStore(
 
     /** Applies an auth change if {@code caller} is authorized. */
     public Transition apply(V3AuthChange command, Caller caller) {
-        Optional<V3Refusal> refusal = command instanceof V3AuthChange.Login
+        Optional<V3Rejection> rejection = command instanceof V3AuthChange.Login
                 ? Optional.empty() // A caller that is logging in has no token yet.
-                : refusal(caller, new RequiredPermission.Root(), V3Leases.NONE);
-        return refusal.isPresent() ? new Transition(this, refusal) : V3AuthRules.apply(this, command);
+                : rejection(caller, new RequiredPermission.Root(), V3Leases.NONE);
+        return rejection.isPresent() ? new Transition(this, rejection) : V3AuthRules.apply(this, command);
     }
 
     /** Authorizes a store request against the current leases; returns the error, or empty if it is allowed. */
-    public Optional<V3Refusal> refusal(Caller caller, V3Request<?> request, V3Leases leases) {
-        return isEnabled ? refusal(caller, RequiredPermission.of(request), leases) : Optional.empty();
+    public Optional<V3Rejection> rejection(Caller caller, V3Request<?> request, V3Leases leases) {
+        return isEnabled ? rejection(caller, RequiredPermission.of(request), leases) : Optional.empty();
     }
 
     /** Checks that {@code caller} has a permission; returns the error, or empty if it does. */
-    public Optional<V3Refusal> refusal(Caller caller, RequiredPermission required, V3Leases leases) {
+    public Optional<V3Rejection> rejection(Caller caller, RequiredPermission required, V3Leases leases) {
         if (!isEnabled) {
             return Optional.empty();
         }
         return switch (caller) {
             case Caller.Member() -> Optional.empty();
-            case Caller.Nobody() -> Optional.of(V3Refusal.USER_EMPTY);
-            case Caller.User(var name, long foundAt) ->
+            case Caller.Anonymous() -> Optional.of(V3Rejection.USER_EMPTY);
+            case Caller.User(var name, long authRevision) ->
                 user(name)
-                        .map(user -> refusal(user, foundAt, required, leases))
-                        .orElse(Optional.of(V3Refusal.PERMISSION_DENIED));
+                        .map(user -> rejection(user, authRevision, required, leases))
+                        .orElse(Optional.of(V3Rejection.PERMISSION_DENIED));
         };
     }
 
-    private Optional<V3Refusal> refusal(V3User user, long foundAt, RequiredPermission required, V3Leases leases) {
+    private Optional<V3Rejection> rejection(V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
         // As in etcd, admin requests skip this check; otherwise concurrent auth changes would always fail.
-        if (foundAt < revision && isAboutKeys(required)) {
-            return Optional.of(V3Refusal.AUTH_REVISION_OLD);
+        if (authRevision < revision && isAboutKeys(required)) {
+            return Optional.of(V3Rejection.AUTH_REVISION_OLD);
         }
         return user.isRoot() || has(user, required, leases)
                 ? Optional.empty()
-                : Optional.of(V3Refusal.PERMISSION_DENIED);
+                : Optional.of(V3Rejection.PERMISSION_DENIED);
     }
 
     private static boolean isAboutKeys(RequiredPermission required) {
         return switch (required) {
             case RequiredPermission.Keys _,
-                    RequiredPermission.KeysOf _,
+                    RequiredPermission.LeaseKeys _,
                     RequiredPermission.EveryLease _,
                     RequiredPermission.All _ -> true;
             case RequiredPermission.AnyUser _,
                     RequiredPermission.Root _,
-                    RequiredPermission.Oneself _,
+                    RequiredPermission.SameUser _,
                     RequiredPermission.HasRole _ -> false;
         };
     }
@@ -117,13 +117,13 @@ public record AuthStore(
         return switch (required) {
             case RequiredPermission.AnyUser() -> true;
             case RequiredPermission.Root() -> false;
-            case RequiredPermission.Oneself(var name) -> user.name().equals(name);
+            case RequiredPermission.SameUser(var name) -> user.name().equals(name);
             case RequiredPermission.HasRole(var role) -> user.roles().contains(role);
-            case RequiredPermission.Keys(var type, var keys) -> may(user, type, keys::isCoveredBy);
-            case RequiredPermission.KeysOf(var type, long id) -> {
+            case RequiredPermission.Keys(var type, var keys) -> isGranted(user, type, keys::isCoveredBy);
+            case RequiredPermission.LeaseKeys(var type, long id) -> {
                 V3Lease lease = leases.byId().get(id);
                 yield lease == null
-                        || may(
+                        || isGranted(
                                 user,
                                 type,
                                 granted -> lease.keys().stream()
@@ -132,13 +132,13 @@ public record AuthStore(
             }
             case RequiredPermission.EveryLease() ->
                 leases.byId().keySet().stream()
-                        .allMatch(id -> has(user, new RequiredPermission.KeysOf(V3Permission.Type.READ, id), leases));
+                        .allMatch(id -> has(user, new RequiredPermission.LeaseKeys(V3Permission.Type.READ, id), leases));
             case RequiredPermission.All(var needs) -> needs.stream().allMatch(each -> has(user, each, leases));
         };
     }
 
     /** Tests the user's readable or writable ranges; for READWRITE, both must pass. */
-    private boolean may(V3User user, V3Permission.Type type, Predicate<List<KeyRange>> isEnough) {
+    private boolean isGranted(V3User user, V3Permission.Type type, Predicate<List<KeyRange>> isEnough) {
         return switch (type) {
             case READ, WRITE -> isEnough.test(granted(user, type));
             case READWRITE ->

@@ -32,7 +32,7 @@ public final class ByteString implements Comparable<ByteString> {
     }
 
     /** Returns the next byte string in sort order, by appending a zero byte. */
-    ByteString withZeroBehind() {
+    ByteString successor() {
         return new ByteString(Arrays.copyOf(bytes, bytes.length + 1));
     }
 
@@ -42,7 +42,7 @@ public final class ByteString implements Comparable<ByteString> {
     }
 
     /** Returns the length of the common prefix. */
-    public int common(ByteString other) {
+    public int commonPrefixLength(ByteString other) {
         int mismatch = Arrays.mismatch(bytes, other.bytes);
         return mismatch < 0 ? bytes.length : mismatch;
     }

@@ -10,7 +10,7 @@ public sealed interface Caller {
     record User(String name, long authRevision) implements Caller {}
 
     /** An unauthenticated caller. */
-    record Nobody() implements Caller {}
+    record Anonymous() implements Caller {}
 
     /** A member making an internal request, such as a lease expiry. Has all permissions. */
     record Member() implements Caller {}

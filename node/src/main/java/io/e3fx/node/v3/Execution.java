@@ -28,25 +28,25 @@ final class Execution {
     /**
      * Validates {@code op} and the nested operations that would run. If this returns an error, nothing may be executed.
      */
-    Optional<V3Refusal> refusal(Op<?> op) {
+    Optional<V3Rejection> rejection(Op<?> op) {
         return switch (op) {
-            case V3Request.Range range -> before.refusal(range.revision());
-            case V3Request.Put put -> refusal(put);
+            case V3Request.Range range -> before.rejection(range.revision());
+            case V3Request.Put put -> rejection(put);
             case V3Request.DeleteRange _ -> Optional.empty();
             case V3Request.Txn txn ->
                 (succeeds(txn) ? txn.success() : txn.failure())
-                        .stream().map(this::refusal).flatMap(Optional::stream).findFirst();
+                        .stream().map(this::rejection).flatMap(Optional::stream).findFirst();
         };
     }
 
-    private Optional<V3Refusal> refusal(V3Request.Put put) {
+    private Optional<V3Rejection> rejection(V3Request.Put put) {
         if (!before.leases().canHold(put.lease())) {
-            return Optional.of(V3Refusal.LEASE_NOT_FOUND);
+            return Optional.of(V3Rejection.LEASE_NOT_FOUND);
         }
         boolean mustExist =
                 put.options().contains(Option.IGNORE_VALUE) || put.options().contains(Option.IGNORE_LEASE);
         return mustExist && before.keyspace().get(put.key()).isEmpty()
-                ? Optional.of(V3Refusal.KEY_NOT_FOUND)
+                ? Optional.of(V3Rejection.KEY_NOT_FOUND)
                 : Optional.empty();
     }
 
@@ -56,8 +56,8 @@ final class Execution {
             case V3Request.Put put -> put(put);
             case V3Request.DeleteRange delete -> {
                 List<KeyValue> deleted = deleteAll(keyspace.range(delete.keys()));
-                boolean isAsked = delete.options().contains(Option.PREV_KV);
-                yield new V3Response.DeleteRange(keyspace.revision(), deleted.size(), isAsked ? deleted : List.of());
+                boolean wantsPrevKv = delete.options().contains(Option.PREV_KV);
+                yield new V3Response.DeleteRange(keyspace.revision(), deleted.size(), wantsPrevKv ? deleted : List.of());
             }
             case V3Request.Txn txn -> {
                 boolean succeeded = succeeds(txn);
@@ -83,8 +83,8 @@ final class Execution {
                 put.options().contains(Option.IGNORE_LEASE) ? prev.orElseThrow().lease() : put.lease());
         keyspace = keyspace.with(next);
         leases = leases.moved(next.key(), prev.map(KeyValue::lease).orElse(0L), next.lease());
-        boolean isAsked = put.options().contains(Option.PREV_KV);
-        return new V3Response.Put(revision, isAsked ? prev : Optional.empty());
+        boolean wantsPrevKv = put.options().contains(Option.PREV_KV);
+        return new V3Response.Put(revision, wantsPrevKv ? prev : Optional.empty());
     }
 
     /** Deletes {@code pairs}, which must all exist. */

@@ -31,11 +31,11 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
     }
 
     /** Returns a prefix shared by all keys in the range. */
-    public ByteString beginning() {
+    public ByteString commonPrefix() {
         if (rangeEnd.isEmpty()) {
             return key;
         }
-        return rangeEnd.equals(ZERO) ? ByteString.EMPTY : key.first(key.common(rangeEnd));
+        return rangeEnd.equals(ZERO) ? ByteString.EMPTY : key.first(key.commonPrefixLength(rangeEnd));
     }
 
     /** True when {@code candidate} is in the range. */
@@ -69,16 +69,16 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
                 return true;
             }
             if (other.contains(next.get())) {
-                next = other.firstBehind();
+                next = other.firstAfter();
             }
         }
         return next.filter(this::contains).isEmpty();
     }
 
     /** Returns the first key after the range, or empty if the range is unbounded. */
-    private Optional<ByteString> firstBehind() {
+    private Optional<ByteString> firstAfter() {
         if (rangeEnd.isEmpty()) {
-            return Optional.of(key.withZeroBehind());
+            return Optional.of(key.successor());
         }
         return rangeEnd.equals(ZERO) ? Optional.empty() : Optional.of(rangeEnd);
     }

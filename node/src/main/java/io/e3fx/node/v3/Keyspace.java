@@ -191,10 +191,10 @@ public record Keyspace(
     Keyspace with(KeyValue change) {
         ByteString key = change.key();
         int position = live.end(pair -> pair.key().compareTo(key) < 0);
-        boolean isThere = position < live.size() && live.get(position).key().equals(key);
+        boolean exists = position < live.size() && live.get(position).key().equals(key);
         PersistentList<KeyValue> nextLive = change.isDeletion()
                 ? live.removed(position)
-                : isThere ? live.replaced(position, change) : live.inserted(position, change);
+                : exists ? live.replaced(position, change) : live.inserted(position, change);
         return new Keyspace(
                 nextLive,
                 versions.inserted(end(key, change.modRevision()), change),
@@ -205,7 +205,7 @@ public record Keyspace(
                 bytes + change.bytes(),
                 liveBytes
                         + (change.isDeletion() ? 0 : change.bytes())
-                        - (isThere ? live.get(position).bytes() : 0));
+                        - (exists ? live.get(position).bytes() : 0));
     }
 
     /** Hides the versions that were replaced or deleted at or before {@code atRevision}. */
@@ -214,14 +214,14 @@ public record Keyspace(
     }
 
     /** True while {@link #swept} has something to do. */
-    public boolean isSweepLeft() {
+    public boolean needsSweep() {
         return sweptChanges < log.size() && log.get(sweptChanges).modRevision() <= compactedRevision;
     }
 
     /** Processes up to {@code changes} compacted changes and frees the versions that they replaced. */
     Keyspace swept(int changes) {
         Keyspace next = this;
-        for (int i = 0; i < changes && next.isSweepLeft(); i++) {
+        for (int i = 0; i < changes && next.needsSweep(); i++) {
             next = next.sweptOnce();
         }
         return next;
@@ -232,24 +232,24 @@ public record Keyspace(
         KeyValue change = log.get(sweptChanges);
         boolean isOld = change.modRevision() < compactedRevision;
         int position = position(change);
-        PersistentList<KeyValue> kept = versions;
-        long keptBytes = bytes;
+        PersistentList<KeyValue> retained = versions;
+        long retainedBytes = bytes;
         if (isOld && change.isDeletion()) {
-            kept = kept.removed(position);
-            keptBytes -= change.bytes();
+            retained = retained.removed(position);
+            retainedBytes -= change.bytes();
         }
         if (isOf(change.key(), position - 1)) {
-            kept = kept.removed(position - 1);
-            keptBytes -= versions.get(position - 1).bytes();
+            retained = retained.removed(position - 1);
+            retainedBytes -= versions.get(position - 1).bytes();
         }
         return new Keyspace(
                 live,
-                kept,
+                retained,
                 isOld ? log.removed(0) : log,
                 revision,
                 compactedRevision,
                 isOld ? 0 : sweptChanges + 1,
-                keptBytes,
+                retainedBytes,
                 liveBytes);
     }
 

@@ -17,7 +17,7 @@ public final class KeyspaceHash {
         PersistentList<KeyValue> versions = keyspace.versions();
         for (int i = 0; i < versions.size(); i++) {
             KeyValue version = versions.get(i);
-            if (version.modRevision() > atRevision || isForgotten(keyspace, version, i + 1)) {
+            if (version.modRevision() > atRevision || isCompacted(keyspace, version, i + 1)) {
                 continue;
             }
             checksum.update(version.key().unsafeArray());
@@ -33,7 +33,7 @@ public final class KeyspaceHash {
         return (int) checksum.getValue();
     }
 
-    private static boolean isForgotten(Keyspace keyspace, KeyValue version, int next) {
+    private static boolean isCompacted(Keyspace keyspace, KeyValue version, int next) {
         if (version.modRevision() > keyspace.compactedRevision()) {
             return false;
         }

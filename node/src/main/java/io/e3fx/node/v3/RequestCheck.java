@@ -15,14 +15,14 @@ public final class RequestCheck {
      * @param maxTxnOps the maximum length of each list in a transaction ({@code --max-txn-ops}); for a nested
      *     transaction it is reduced by the length of the parent's longest list
      */
-    public static Optional<V3Refusal> refusal(V3Request<?> request, int maxTxnOps) {
-        Optional<V3Refusal> refusal = ofRequest(request, maxTxnOps);
-        return refusal.isEmpty() && request instanceof V3Request.Txn txn && Writes.overlap(txn)
-                ? Optional.of(V3Refusal.DUPLICATE_KEY)
-                : refusal;
+    public static Optional<V3Rejection> rejection(V3Request<?> request, int maxTxnOps) {
+        Optional<V3Rejection> rejection = ofRequest(request, maxTxnOps);
+        return rejection.isEmpty() && request instanceof V3Request.Txn txn && Writes.overlap(txn)
+                ? Optional.of(V3Rejection.DUPLICATE_KEY)
+                : rejection;
     }
 
-    private static Optional<V3Refusal> ofRequest(V3Request<?> request, int maxTxnOps) {
+    private static Optional<V3Rejection> ofRequest(V3Request<?> request, int maxTxnOps) {
         return switch (request) {
             case V3Request.Range range -> ofKey(range.keys().key());
             case V3Request.DeleteRange delete -> ofKey(delete.keys().key());
@@ -34,35 +34,35 @@ public final class RequestCheck {
                     V3Request.LeaseRestart _,
                     V3Request.LeaseExpire _,
                     V3Request.LeaseCheckpoint _,
-                    V3Request.OfRoom<?> _ -> Optional.empty();
+                    V3Request.QuotaChange<?> _ -> Optional.empty();
         };
     }
 
-    private static Optional<V3Refusal> ofKey(ByteString key) {
-        return key.isEmpty() ? Optional.of(V3Refusal.KEY_NOT_PROVIDED) : Optional.empty();
+    private static Optional<V3Rejection> ofKey(ByteString key) {
+        return key.isEmpty() ? Optional.of(V3Rejection.KEY_NOT_PROVIDED) : Optional.empty();
     }
 
-    private static Optional<V3Refusal> ofPut(V3Request.Put put) {
+    private static Optional<V3Rejection> ofPut(V3Request.Put put) {
         if (put.options().contains(Option.IGNORE_VALUE) && !put.value().isEmpty()) {
-            return Optional.of(V3Refusal.VALUE_PROVIDED);
+            return Optional.of(V3Rejection.VALUE_PROVIDED);
         }
         if (put.options().contains(Option.IGNORE_LEASE) && put.lease() != V3Lease.NONE) {
-            return Optional.of(V3Refusal.LEASE_PROVIDED);
+            return Optional.of(V3Rejection.LEASE_PROVIDED);
         }
         return ofKey(put.key());
     }
 
-    private static Optional<V3Refusal> ofTxn(V3Request.Txn txn, int maxTxnOps) {
+    private static Optional<V3Rejection> ofTxn(V3Request.Txn txn, int maxTxnOps) {
         int longest = Stream.of(txn.compare(), txn.success(), txn.failure())
                 .mapToInt(List::size)
                 .max()
                 .orElse(0);
         if (longest > maxTxnOps) {
-            return Optional.of(V3Refusal.TOO_MANY_OPERATIONS);
+            return Optional.of(V3Rejection.TOO_MANY_OPERATIONS);
         }
-        Stream<Optional<V3Refusal>> ofCompare =
+        Stream<Optional<V3Rejection>> ofCompare =
                 txn.compare().stream().map(compare -> ofKey(compare.keys().key()));
-        Stream<Optional<V3Refusal>> ofOps = Stream.<List<Op<?>>>of(txn.success(), txn.failure())
+        Stream<Optional<V3Rejection>> ofOps = Stream.<List<Op<?>>>of(txn.success(), txn.failure())
                 .flatMap(List::stream)
                 .map(op -> ofRequest(op, maxTxnOps - longest));
         return Stream.concat(ofCompare, ofOps).flatMap(Optional::stream).findFirst();

@@ -13,7 +13,7 @@ public sealed interface RequiredPermission {
     record Root() implements RequiredPermission {}
 
     /** Requires the given user or the root role. */
-    record Oneself(String user) implements RequiredPermission {}
+    record SameUser(String user) implements RequiredPermission {}
 
     /** Requires the given role or the root role. */
     record HasRole(String role) implements RequiredPermission {}
@@ -22,7 +22,7 @@ public sealed interface RequiredPermission {
     record Keys(V3Permission.Type type, KeyRange keys) implements RequiredPermission {}
 
     /** Requires a permission on all keys attached to a lease. */
-    record KeysOf(V3Permission.Type type, long lease) implements RequiredPermission {}
+    record LeaseKeys(V3Permission.Type type, long lease) implements RequiredPermission {}
 
     /** Requires read permission on all keys attached to any lease. */
     record EveryLease() implements RequiredPermission {}
@@ -53,7 +53,7 @@ public sealed interface RequiredPermission {
             // Alarms require root before they are proposed. Existing logs have entries of other
             // users, which must replay.
             case V3Request.LeaseGrant _, V3Request.Arm _, V3Request.Disarm _ -> new AnyUser();
-            case V3Request.LeaseRevoke(long id) -> new KeysOf(V3Permission.Type.WRITE, id);
+            case V3Request.LeaseRevoke(long id) -> new LeaseKeys(V3Permission.Type.WRITE, id);
         };
     }
 
@@ -61,11 +61,11 @@ public sealed interface RequiredPermission {
         RequiredPermission ofKey = new Keys(written(put.options().contains(Option.PREV_KV)), KeyRange.of(put.key()));
         return put.lease() == V3Lease.NONE
                 ? ofKey
-                : new All(List.of(ofKey, new KeysOf(V3Permission.Type.WRITE, put.lease())));
+                : new All(List.of(ofKey, new LeaseKeys(V3Permission.Type.WRITE, put.lease())));
     }
 
-    private static V3Permission.Type written(boolean isPrevKvAsked) {
-        return isPrevKvAsked ? V3Permission.Type.READWRITE : V3Permission.Type.WRITE;
+    private static V3Permission.Type written(boolean isPrevKvRequested) {
+        return isPrevKvRequested ? V3Permission.Type.READWRITE : V3Permission.Type.WRITE;
     }
 
     private static RequiredPermission ofTxn(V3Request.Txn txn) {

@@ -4,7 +4,7 @@ package io.e3fx.node.v3;
 public record RevisionFilter(long minModRevision, long maxModRevision, long minCreateRevision, long maxCreateRevision) {
     public static final RevisionFilter NONE = new RevisionFilter(0, 0, 0, 0);
 
-    boolean letsThrough(KeyValue pair) {
+    boolean matches(KeyValue pair) {
         return isWithin(pair.modRevision(), minModRevision, maxModRevision)
                 && isWithin(pair.createRevision(), minCreateRevision, maxCreateRevision);
     }

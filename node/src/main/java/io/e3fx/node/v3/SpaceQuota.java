@@ -41,17 +41,17 @@ public record SpaceQuota(TreePSet<Alarm> alarms, TreePMap<Long, Long> quotas) {
     }
 
     /** Returns the error if an active alarm blocks the request. */
-    Optional<V3Refusal> refusal(V3Request<?> request) {
+    Optional<V3Rejection> rejection(V3Request<?> request) {
         if (alarms.isEmpty()
-                || request instanceof V3Request.OfRoom<?>
+                || request instanceof V3Request.QuotaChange<?>
                 || request instanceof V3Request.LeaseCheckpoint) {
             return Optional.empty();
         }
         if (!armed(0, Alarm.Kind.CORRUPT).isEmpty()) {
-            return Optional.of(V3Refusal.CORRUPT);
+            return Optional.of(V3Rejection.CORRUPT);
         }
-        return request.needsRoom() && !armed(0, Alarm.Kind.NOSPACE).isEmpty()
-                ? Optional.of(V3Refusal.NO_SPACE)
+        return request.needsSpace() && !armed(0, Alarm.Kind.NOSPACE).isEmpty()
+                ? Optional.of(V3Rejection.NO_SPACE)
                 : Optional.empty();
     }
 }

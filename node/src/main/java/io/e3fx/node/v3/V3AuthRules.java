@@ -30,7 +30,7 @@ final class V3AuthRules {
                         name,
                         role -> role.permissions().containsKey(keys)
                                 ? done(auth.with(role.without(keys)))
-                                : refused(auth, V3Refusal.PERMISSION_NOT_GRANTED));
+                                : rejected(auth, V3Rejection.PERMISSION_NOT_GRANTED));
             case V3AuthChange.Login(var name, var password, var _) -> login(auth, name, password);
         };
     }
@@ -42,30 +42,30 @@ final class V3AuthRules {
             return done(auth);
         }
         if (root.isEmpty()) {
-            return refused(auth, V3Refusal.ROOT_USER_MISSING);
+            return rejected(auth, V3Rejection.ROOT_USER_MISSING);
         }
-        return root.get().isRoot() ? done(auth.enabled()) : refused(auth, V3Refusal.ROOT_ROLE_MISSING);
+        return root.get().isRoot() ? done(auth.enabled()) : rejected(auth, V3Rejection.ROOT_ROLE_MISSING);
     }
 
     private static Transition addUser(AuthStore auth, String name, Optional<V3PasswordHash> password) {
         if (name.isEmpty()) {
-            return refused(auth, V3Refusal.USER_EMPTY);
+            return rejected(auth, V3Rejection.USER_EMPTY);
         }
         return auth.user(name).isPresent()
-                ? refused(auth, V3Refusal.USER_EXISTS)
+                ? rejected(auth, V3Rejection.USER_EXISTS)
                 : done(auth.with(new V3User(name, password, TreePSet.empty())));
     }
 
     private static Transition deleteUser(AuthStore auth, String name) {
         return auth.isEnabled() && name.equals(V3User.ROOT)
-                ? refused(auth, V3Refusal.INVALID_AUTH_MANAGEMENT)
+                ? rejected(auth, V3Rejection.INVALID_AUTH_MANAGEMENT)
                 : ofUser(auth, name, _ -> done(auth.withoutUser(name)));
     }
 
     private static Transition grant(AuthStore auth, String name, String role) {
         return ofUser(auth, name, user -> {
             if (!role.equals(V3Role.ROOT) && auth.role(role).isEmpty()) {
-                return refused(auth, V3Refusal.ROLE_NOT_FOUND);
+                return rejected(auth, V3Rejection.ROLE_NOT_FOUND);
             }
             return user.roles().contains(role)
                     ? done(auth)
@@ -75,57 +75,57 @@ final class V3AuthRules {
 
     private static Transition revoke(AuthStore auth, String name, String role) {
         if (auth.isEnabled() && name.equals(V3User.ROOT) && role.equals(V3Role.ROOT)) {
-            return refused(auth, V3Refusal.INVALID_AUTH_MANAGEMENT);
+            return rejected(auth, V3Rejection.INVALID_AUTH_MANAGEMENT);
         }
         return ofUser(
                 auth,
                 name,
                 user -> user.roles().contains(role)
                         ? done(auth.with(user.withRoles(user.roles().minus(role))))
-                        : refused(auth, V3Refusal.ROLE_NOT_GRANTED));
+                        : rejected(auth, V3Rejection.ROLE_NOT_GRANTED));
     }
 
     private static Transition addRole(AuthStore auth, String name) {
         if (name.isEmpty()) {
-            return refused(auth, V3Refusal.ROLE_EMPTY);
+            return rejected(auth, V3Rejection.ROLE_EMPTY);
         }
         return auth.role(name).isPresent()
-                ? refused(auth, V3Refusal.ROLE_EXISTS)
+                ? rejected(auth, V3Rejection.ROLE_EXISTS)
                 : done(auth.with(new V3Role(name, TreePMap.empty())));
     }
 
     private static Transition deleteRole(AuthStore auth, String name) {
         return auth.isEnabled() && name.equals(V3Role.ROOT)
-                ? refused(auth, V3Refusal.INVALID_AUTH_MANAGEMENT)
+                ? rejected(auth, V3Rejection.INVALID_AUTH_MANAGEMENT)
                 : ofRole(auth, name, _ -> done(auth.withoutRole(name)));
     }
 
     /** The proposing member has verified the password; this checks that it has not changed since. */
     private static Transition login(AuthStore auth, String name, V3PasswordHash password) {
         if (!auth.isEnabled()) {
-            return refused(auth, V3Refusal.AUTH_NOT_ENABLED);
+            return rejected(auth, V3Rejection.AUTH_NOT_ENABLED);
         }
         return auth.user(name)
                         .flatMap(V3User::password)
                         .filter(password::equals)
                         .isPresent()
                 ? done(auth)
-                : refused(auth, V3Refusal.AUTH_FAILED);
+                : rejected(auth, V3Rejection.AUTH_FAILED);
     }
 
     private static Transition ofUser(AuthStore auth, String name, Function<V3User, Transition> change) {
-        return auth.user(name).map(change).orElseGet(() -> refused(auth, V3Refusal.USER_NOT_FOUND));
+        return auth.user(name).map(change).orElseGet(() -> rejected(auth, V3Rejection.USER_NOT_FOUND));
     }
 
     private static Transition ofRole(AuthStore auth, String name, Function<V3Role, Transition> change) {
-        return auth.role(name).map(change).orElseGet(() -> refused(auth, V3Refusal.ROLE_NOT_FOUND));
+        return auth.role(name).map(change).orElseGet(() -> rejected(auth, V3Rejection.ROLE_NOT_FOUND));
     }
 
     private static Transition done(AuthStore next) {
         return new Transition(next, Optional.empty());
     }
 
-    private static Transition refused(AuthStore auth, V3Refusal refusal) {
-        return new Transition(auth, Optional.of(refusal));
+    private static Transition rejected(AuthStore auth, V3Rejection rejection) {
+        return new Transition(auth, Optional.of(rejection));
     }
 }

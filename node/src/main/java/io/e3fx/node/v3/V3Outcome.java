@@ -6,8 +6,8 @@ package io.e3fx.node.v3;
  * @param <R> the response type
  */
 public sealed interface V3Outcome<R extends V3Response> {
-    record Answered<R extends V3Response>(R response) implements V3Outcome<R> {}
+    record Succeeded<R extends V3Response>(R response) implements V3Outcome<R> {}
 
     /** The request was rejected. This is a normal result that is sent to the client, never thrown. */
-    record Refused<R extends V3Response>(V3Refusal refusal) implements V3Outcome<R> {}
+    record Rejected<R extends V3Response>(V3Rejection rejection) implements V3Outcome<R> {}
 }

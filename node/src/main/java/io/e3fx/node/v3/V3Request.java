@@ -21,7 +21,7 @@ public sealed interface V3Request<R extends V3Response> {
                         + txn.failure().stream().mapToInt(V3Request::bytes).sum();
             case LeaseExpire expire -> expire.runs().size() * 2 * Long.BYTES;
             case LeaseCheckpoint request -> request.checkpoints().size() * 3 * Long.BYTES;
-            case Compact _, LeaseGrant _, LeaseRevoke _, LeaseRestart _, OfRoom<?> _ -> 0;
+            case Compact _, LeaseGrant _, LeaseRevoke _, LeaseRestart _, QuotaChange<?> _ -> 0;
         };
     }
 
@@ -29,12 +29,12 @@ public sealed interface V3Request<R extends V3Response> {
      * Whether the request may grow the store, and so is rejected when the store is full. Deletions are exempt, although
      * each adds a version.
      */
-    default boolean needsRoom() {
+    default boolean needsSpace() {
         return switch (this) {
             case Put _, LeaseGrant _ -> true;
             case Txn txn ->
-                txn.success().stream().anyMatch(V3Request::needsRoom)
-                        || txn.failure().stream().anyMatch(V3Request::needsRoom);
+                txn.success().stream().anyMatch(V3Request::needsSpace)
+                        || txn.failure().stream().anyMatch(V3Request::needsSpace);
             case Range _,
                     DeleteRange _,
                     Compact _,
@@ -42,7 +42,7 @@ public sealed interface V3Request<R extends V3Response> {
                     LeaseRestart _,
                     LeaseExpire _,
                     LeaseCheckpoint _,
-                    OfRoom<?> _ -> false;
+                    QuotaChange<?> _ -> false;
         };
     }
 
@@ -141,16 +141,16 @@ public sealed interface V3Request<R extends V3Response> {
     }
 
     /** Changes an alarm or a quota. Not blocked by alarms. */
-    sealed interface OfRoom<R extends V3Response> extends V3Request<R> {}
+    sealed interface QuotaChange<R extends V3Response> extends V3Request<R> {}
 
     /** Arms an alarm, which may be armed already. */
-    record Arm(Alarm alarm) implements OfRoom<V3Response.Alarms> {}
+    record Arm(Alarm alarm) implements QuotaChange<V3Response.Alarms> {}
 
     /** Disarms the alarms of a kind; those of all members when {@code member} is 0. */
-    record Disarm(long member, Alarm.Kind kind) implements OfRoom<V3Response.Alarms> {}
+    record Disarm(long member, Alarm.Kind kind) implements QuotaChange<V3Response.Alarms> {}
 
     /** Publishes a member's quota; 0 means none. */
-    record SetQuota(long member, long quotaBytes) implements OfRoom<V3Response.Done> {
+    record SetQuota(long member, long quotaBytes) implements QuotaChange<V3Response.Done> {
         public SetQuota {
             if (quotaBytes < 0) {
                 throw new IllegalArgumentException("invalid quota: " + quotaBytes);

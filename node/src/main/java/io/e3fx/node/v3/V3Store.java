@@ -1,7 +1,7 @@
 package io.e3fx.node.v3;
 
-import io.e3fx.node.v3.V3Outcome.Answered;
-import io.e3fx.node.v3.V3Outcome.Refused;
+import io.e3fx.node.v3.V3Outcome.Succeeded;
+import io.e3fx.node.v3.V3Outcome.Rejected;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,14 +63,14 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     public <R extends V3Response> Transition<R> full(long member) {
         Alarm alarm = new Alarm(member, Alarm.Kind.NOSPACE);
         return new Transition<>(
-                new V3Store(keyspace, leases, spaceQuota.armed(alarm)), new Refused<>(V3Refusal.NO_SPACE));
+                new V3Store(keyspace, leases, spaceQuota.armed(alarm)), new Rejected<>(V3Rejection.NO_SPACE));
     }
 
     private Transition<?> transition(V3Request<?> request) {
-        return spaceQuota.refusal(request).<Transition<?>>map(this::refused).orElseGet(() -> carryOut(request));
+        return spaceQuota.rejection(request).<Transition<?>>map(this::rejected).orElseGet(() -> execute(request));
     }
 
-    private Transition<?> carryOut(V3Request<?> request) {
+    private Transition<?> execute(V3Request<?> request) {
         return switch (request) {
             case V3Request.Op<?> op -> operate(op);
             case V3Request.Compact(long revision) -> compact(revision);
@@ -79,45 +79,45 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
             case V3Request.LeaseRestart() -> done(with(keyspace, leases.restarted()));
             case V3Request.LeaseExpire(var runs) -> expire(runs);
             case V3Request.LeaseCheckpoint(var checkpoints) -> checkpoint(checkpoints);
-            case V3Request.OfRoom<?> change -> change(change);
+            case V3Request.QuotaChange<?> change -> change(change);
         };
     }
 
     private Transition<?> operate(V3Request.Op<?> op) {
         if (op instanceof V3Request.Txn txn && Writes.overlap(txn)) {
-            return refused(V3Refusal.DUPLICATE_KEY);
+            return rejected(V3Rejection.DUPLICATE_KEY);
         }
         Execution execution = new Execution(this);
-        Optional<V3Refusal> refusal = execution.refusal(op);
-        if (refusal.isPresent()) {
-            return refused(refusal.get());
+        Optional<V3Rejection> rejection = execution.rejection(op);
+        if (rejection.isPresent()) {
+            return rejected(rejection.get());
         }
         V3Response response = execution.run(op);
-        return new Transition<>(execution.store(), new Answered<>(response));
+        return new Transition<>(execution.store(), new Succeeded<>(response));
     }
 
     private Transition<?> compact(long atRevision) {
         if (atRevision <= keyspace.compactedRevision()) {
-            return refused(V3Refusal.COMPACTED);
+            return rejected(V3Rejection.COMPACTED);
         }
         return atRevision > revision()
-                ? refused(V3Refusal.FUTURE_REVISION)
+                ? rejected(V3Rejection.FUTURE_REVISION)
                 : done(with(keyspace.compacted(atRevision), leases));
     }
 
     private Transition<?> grant(long id, long ttlSeconds) {
         if (ttlSeconds > V3Lease.MAX_TTL_SECONDS) {
-            return refused(V3Refusal.LEASE_TTL_TOO_LARGE);
+            return rejected(V3Rejection.LEASE_TTL_TOO_LARGE);
         }
         return leases.canHold(id)
-                ? refused(V3Refusal.LEASE_EXISTS)
+                ? rejected(V3Rejection.LEASE_EXISTS)
                 : done(with(keyspace, leases.granted(id, ttlSeconds)));
     }
 
     private Transition<?> revoke(long id) {
         V3Lease lease = leases.byId().get(id);
         if (lease == null) {
-            return refused(V3Refusal.LEASE_NOT_FOUND);
+            return rejected(V3Rejection.LEASE_NOT_FOUND);
         }
         Execution execution = new Execution(this);
         for (ByteString key : lease.keys()) {
@@ -127,7 +127,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         return done(with(next.keyspace, next.leases.revoked(id)));
     }
 
-    private Transition<?> change(V3Request.OfRoom<?> change) {
+    private Transition<?> change(V3Request.QuotaChange<?> change) {
         return switch (change) {
             case V3Request.Arm(Alarm alarm) -> changed(spaceQuota.armed(alarm), List.of(alarm));
             case V3Request.Disarm(long member, var kind) -> {
@@ -141,7 +141,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
 
     private Transition<?> changed(SpaceQuota next, List<Alarm> alarms) {
         return new Transition<>(
-                new V3Store(keyspace, leases, next), new Answered<>(new V3Response.Alarms(revision(), alarms)));
+                new V3Store(keyspace, leases, next), new Succeeded<>(new V3Response.Alarms(revision(), alarms)));
     }
 
     private Transition<?> expire(List<V3Leases.Run> runs) {
@@ -163,26 +163,26 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
     }
 
     private static Transition<?> done(V3Store next) {
-        return new Transition<>(next, new Answered<>(new V3Response.Done(next.revision())));
+        return new Transition<>(next, new Succeeded<>(new V3Response.Done(next.revision())));
     }
 
-    private Transition<?> refused(V3Refusal refusal) {
-        return new Transition<>(this, new Refused<>(refusal));
+    private Transition<?> rejected(V3Rejection rejection) {
+        return new Transition<>(this, new Rejected<>(rejection));
     }
 
     public V3Outcome<V3Response.Range> range(V3Request.Range request) {
-        return refusal(request.revision())
-                .<V3Outcome<V3Response.Range>>map(Refused::new)
-                .orElseGet(() -> new Answered<>(read(request)));
+        return rejection(request.revision())
+                .<V3Outcome<V3Response.Range>>map(Rejected::new)
+                .orElseGet(() -> new Succeeded<>(read(request)));
     }
 
     /** Returns the error if {@code atRevision} is compacted or in the future. */
-    public Optional<V3Refusal> refusal(long atRevision) {
+    public Optional<V3Rejection> rejection(long atRevision) {
         if (atRevision > revision()) {
-            return Optional.of(V3Refusal.FUTURE_REVISION);
+            return Optional.of(V3Rejection.FUTURE_REVISION);
         }
         return atRevision > 0 && atRevision < keyspace.compactedRevision()
-                ? Optional.of(V3Refusal.COMPACTED)
+                ? Optional.of(V3Rejection.COMPACTED)
                 : Optional.empty();
     }
 
@@ -217,7 +217,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
      */
     private static List<KeyValue> candidates(V3Request.Range request, List<KeyValue> inRange) {
         if (!request.filter().equals(RevisionFilter.NONE)) {
-            return inRange.stream().filter(request.filter()::letsThrough).toList();
+            return inRange.stream().filter(request.filter()::matches).toList();
         }
         return request.sort().order() == Sort.Order.NONE && request.limit() > 0
                 ? first(request.limit() + 1, inRange)
@@ -240,6 +240,6 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
      * @param changes the maximum number of old changes to process
      */
     public V3Store swept(int changes) {
-        return keyspace.isSweepLeft() ? with(keyspace.swept(changes), leases) : this;
+        return keyspace.needsSweep() ? with(keyspace.swept(changes), leases) : this;
     }
 }

@@ -23,12 +23,12 @@ class IdentifiersTest {
         "http://LOCALHOST:2380, y, 6e5990eb7ba95d8c",
         "HTTP://localhost:2380, y, a03a615a0059bb5"
     })
-    void foundingMemberHasTheIdThatEtcdGivesIt(String url, String token, String id) {
-        assertThat(MemberId.founding(List.of(new MemberUrl(url)), token).text()).isEqualTo(id);
+    void initialMemberIdMatchesEtcd(String url, String token, String id) {
+        assertThat(MemberId.initial(List.of(new MemberUrl(url)), token).text()).isEqualTo(id);
     }
 
     @Test
-    void anAddedMemberHasTheIdThatEtcdGivesItInThatSecond() {
+    void addedMemberIdMatchesEtcd() {
         var url = new MemberUrl("http://127.0.0.1:46614");
         var at = Instant.parse("2026-11-22T18:29:02.999Z");
 
@@ -40,8 +40,8 @@ class IdentifiersTest {
         var low = new MemberUrl("http://127.0.0.1:21412");
         var high = new MemberUrl("http://127.0.0.1:21413");
 
-        assertThat(MemberId.founding(List.of(high, low), "e3fx-token").text()).isEqualTo("8fdd49649ac4e197");
-        assertThat(MemberId.founding(List.of(low, high), "e3fx-token").text()).isEqualTo("8fdd49649ac4e197");
+        assertThat(MemberId.initial(List.of(high, low), "e3fx-token").text()).isEqualTo("8fdd49649ac4e197");
+        assertThat(MemberId.initial(List.of(low, high), "e3fx-token").text()).isEqualTo("8fdd49649ac4e197");
     }
 
     @Test
@@ -50,12 +50,12 @@ class IdentifiersTest {
         var middle = new MemberId(0xb250f89a589340eeL);
         var large = new MemberId(0xfc1d4d0b89379c7aL);
 
-        assertThat(ClusterId.founding(List.of(large, small, middle)).text()).isEqualTo("2dea9eac138920cd");
-        assertThat(ClusterId.founding(List.of(small, middle, large)).text()).isEqualTo("2dea9eac138920cd");
+        assertThat(ClusterId.initial(List.of(large, small, middle)).text()).isEqualTo("2dea9eac138920cd");
+        assertThat(ClusterId.initial(List.of(small, middle, large)).text()).isEqualTo("2dea9eac138920cd");
     }
 
     @Test
-    void orderIsThatOfUnsignedNumbers() {
+    void comparesAsUnsignedNumbers() {
         assertThat(new MemberId(1)).isLessThan(new MemberId(-1));
         assertThat(new ClusterId(Long.MAX_VALUE)).isLessThan(new ClusterId(Long.MIN_VALUE));
     }
@@ -81,7 +81,7 @@ class IdentifiersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "+1", "-1", "0x1", "1 ", "1_0", "10000000000000000", "٣"})
-    void textThatIsNoUnsignedHexNumberIsNoId(String text) {
+    void rejectsInvalidHex(String text) {
         assertThat(MemberId.parse(text)).isEmpty();
         assertThat(ClusterId.parse(text)).isEmpty();
     }

@@ -21,13 +21,13 @@ class MemberUrlTest {
                 "http://my_host.example-domain.org:0",
                 "http://UPPER:1"
             })
-    void textIsKeptAsItWasGiven(String text) {
+    void preservesText(String text) {
         assertThat(new MemberUrl(text).text()).isEqualTo(text);
         assertThat(MemberUrl.problem(text)).isEmpty();
     }
 
     @Test
-    void schemeBecomesLowerCaseAndBlanksAroundGo() {
+    void lowerCasesSchemeAndTrimsWhitespace() {
         assertThat(new MemberUrl(" HTTP://Host:1\t").text()).isEqualTo("http://Host:1");
     }
 
@@ -45,7 +45,7 @@ class MemberUrlTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "etcd1", "etcd1:2380", "127.0.0.1:2380", "ftp://etcd1:2380", "://etcd1:2380", "1http://h:1"})
-    void otherSchemesAreRefused(String text) {
+    void rejectsOtherSchemes(String text) {
         assertThat(MemberUrl.problem(text)).contains("URL scheme must be http, https, unix, or unixs: " + text);
     }
 
@@ -70,7 +70,7 @@ class MemberUrlTest {
                 "http://etcd1:2380#a",
                 "unix:///run/socket"
             })
-    void addressWithoutHostAndPortIsRefused(String text) {
+    void rejectsAddressWithoutHostAndPort(String text) {
         assertThat(MemberUrl.problem(text))
                 .hasValueSatisfying(problem -> assertThat(problem)
                         .matches(
@@ -80,19 +80,19 @@ class MemberUrlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://etcd1:2380/", "http://etcd1:2380/v2", "unix://localhost:1/x"})
-    void pathIsRefusedEvenALoneSlash(String text) {
+    void rejectsAnyPathIncludingSlash(String text) {
         assertThat(MemberUrl.problem(text)).contains("URL must not contain a path: " + text);
     }
 
     @Test
-    void constructorRefusesWithTheProblemAsMessage() {
+    void constructorThrowsValidationMessage() {
         assertThatThrownBy(() -> new MemberUrl("http://etcd1"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("URL address does not have the form \"host:port\": http://etcd1");
     }
 
     @Test
-    void orderIsThatOfTheText() {
+    void sortsByText() {
         assertThat(new MemberUrl("http://a:10")).isLessThan(new MemberUrl("http://a:9"));
     }
 }

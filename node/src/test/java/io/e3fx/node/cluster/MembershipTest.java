@@ -18,7 +18,7 @@ class MembershipTest {
     private static final MemberId FOURTH = new MemberId(4);
     private static final DataId DATA = new DataId(1);
 
-    private final Membership three = Membership.founding(
+    private final Membership three = Membership.initial(
             Map.of(
                     "etcd1",
                     urls("http://etcd1:2380"),
@@ -29,7 +29,7 @@ class MembershipTest {
             "etcd-cluster");
 
     @Test
-    void foundingMembersHaveEtcdsIdsAndOrder() {
+    void initialMemberIdsAndOrderMatchEtcd() {
         assertThat(three.clusterId()).hasToString("8f2a2ec5c0087dcb");
         assertThat(three.members())
                 .containsExactly(
@@ -49,9 +49,9 @@ class MembershipTest {
                 "c",
                 urls("http://127.0.0.1:21422"));
 
-        assertThat(Membership.founding(peers, "x").clusterId()).hasToString("2dea9eac138920cd");
-        assertThat(Membership.founding(peers, "e3fx").clusterId()).hasToString("91ffad3d6bcd15cb");
-        assertThat(Membership.founding(peers, "e3fx").members())
+        assertThat(Membership.initial(peers, "x").clusterId()).hasToString("2dea9eac138920cd");
+        assertThat(Membership.initial(peers, "e3fx").clusterId()).hasToString("91ffad3d6bcd15cb");
+        assertThat(Membership.initial(peers, "e3fx").members())
                 .extracting(member -> member.id().text() + " " + member.name())
                 .containsExactly("61719bc1dfd75653 c", "a85b0fef67cc97ac b", "c7b9a24dd5398c45 a");
     }
@@ -59,7 +59,7 @@ class MembershipTest {
     @Test
     void oneMemberWithTwoPeerUrlsIsACluster() {
         var peers = Map.of("a", urls("http://127.0.0.1:21413", "http://127.0.0.1:21412"));
-        var membership = Membership.founding(peers, "e3fx-token");
+        var membership = Membership.initial(peers, "e3fx-token");
 
         assertThat(membership.clusterId()).hasToString("edd5be761438b1cf");
         assertThat(membership.members())
@@ -78,7 +78,7 @@ class MembershipTest {
     }
 
     @Test
-    void publishingReplacesWhatWasPublishedAndLeavesTheOldValueAlone() {
+    void publishReplacesAttributesWithoutMutatingOriginal() {
         var first = done(three.publish(ETCD1, "etcd1", urls("http://localhost:1"), DATA, 1));
         var second = done(first.publish(ETCD1, "renamed", urls("http://localhost:3", "http://localhost:2"), DATA, 2));
 
@@ -92,23 +92,23 @@ class MembershipTest {
                         urls("http://localhost:2", "http://localhost:3"),
                         Optional.of(DATA),
                         2,
-                        ClusterMember.Standing.VOTER));
+                        ClusterMember.Suffrage.VOTER));
         assertThat(second.clusterId()).isEqualTo(three.clusterId());
     }
 
     @Test
     void onlyMembersPublish() {
         var urls = urls("http://localhost:1");
-        assertRefused(three.publish(new MemberId(1), "ghost", urls, DATA, 1), Problem.ID_NOT_FOUND);
-        assertRefused(done(three.remove(ETCD1)).publish(ETCD1, "etcd1", urls, DATA, 1), Problem.ID_REMOVED);
+        assertRejected(three.publish(new MemberId(1), "ghost", urls, DATA, 1), Problem.ID_NOT_FOUND);
+        assertRejected(done(three.remove(ETCD1)).publish(ETCD1, "etcd1", urls, DATA, 1), Problem.ID_REMOVED);
     }
 
     @Test
-    void aMemberThatComesBackWithAnotherDataDirectoryIsRefused() {
+    void rejectsDifferentDataDirectory() {
         var urls = urls("http://localhost:1");
         var first = done(three.publish(ETCD1, "etcd1", urls, DATA, 1));
-        assertRefused(first.publish(ETCD1, "etcd1", urls, new DataId(2), 1), Problem.OTHER_DATA);
-        assertRefused(first.admit(ETCD1, new DataId(2)), Problem.OTHER_DATA);
+        assertRejected(first.publish(ETCD1, "etcd1", urls, new DataId(2), 1), Problem.OTHER_DATA);
+        assertRejected(first.admit(ETCD1, new DataId(2)), Problem.OTHER_DATA);
         assertThat(done(first.admit(ETCD1, DATA))).isEqualTo(first);
     }
 
@@ -126,96 +126,96 @@ class MembershipTest {
     }
 
     @Test
-    void thereIsOneLearnerAtATimeAndItVotesOncePromoted() {
+    void allowsOneLearnerWhichVotesOncePromoted() {
         var with = done(three.addLearner(FOURTH, urls("http://h:1"), 1));
         assertThat(with.member(FOURTH).map(ClusterMember::isLearner)).contains(true);
         assertThat(with.voters()).isEqualTo(three.members());
-        assertRefused(with.addLearner(new MemberId(5), urls("http://h:2"), 1), Problem.TOO_MANY_LEARNERS);
-        assertRefused(with.promote(ETCD1), Problem.NOT_LEARNER);
+        assertRejected(with.addLearner(new MemberId(5), urls("http://h:2"), 1), Problem.TOO_MANY_LEARNERS);
+        assertRejected(with.promote(ETCD1), Problem.NOT_LEARNER);
         assertThat(done(with.promote(FOURTH))).isEqualTo(done(three.add(FOURTH, urls("http://h:1"))));
-        assertRefused(three.addLearner(FOURTH, urls("http://etcd2:2380"), 1), Problem.PEER_URL_EXISTS);
+        assertRejected(three.addLearner(FOURTH, urls("http://etcd2:2380"), 1), Problem.PEER_URL_EXISTS);
     }
 
     @Test
     void learnersAreAddedUpToTheLimit() {
-        assertRefused(three.addLearner(FOURTH, urls("http://h:1"), 0), Problem.TOO_MANY_LEARNERS);
+        assertRejected(three.addLearner(FOURTH, urls("http://h:1"), 0), Problem.TOO_MANY_LEARNERS);
         var one = done(three.addLearner(FOURTH, urls("http://h:1"), 2));
         var two = done(one.addLearner(new MemberId(5), urls("http://h:2"), 2));
-        assertRefused(two.addLearner(new MemberId(6), urls("http://h:3"), 2), Problem.TOO_MANY_LEARNERS);
-        assertRefused(two.addLearner(new MemberId(6), urls("http://h:3"), 1), Problem.TOO_MANY_LEARNERS);
+        assertRejected(two.addLearner(new MemberId(6), urls("http://h:3"), 2), Problem.TOO_MANY_LEARNERS);
+        assertRejected(two.addLearner(new MemberId(6), urls("http://h:3"), 1), Problem.TOO_MANY_LEARNERS);
     }
 
     @Test
-    void theLastVoterStaysEvenBesideALearner() {
+    void cannotRemoveLastVoterEvenWithLearner() {
         var with = done(three.addLearner(FOURTH, urls("http://h:1"), 1));
         var one = with;
         for (ClusterMember voter : three.members().subList(1, 3)) {
             one = done(one.remove(voter.id()));
         }
-        assertRefused(one.remove(three.members().getFirst().id()), Problem.LAST_MEMBER);
+        assertRejected(one.remove(three.members().getFirst().id()), Problem.LAST_MEMBER);
         assertThat(done(one.remove(FOURTH)).members()).hasSize(1);
     }
 
     @Test
-    void addingIsCheckedInTheOrderOfEtcd() {
+    void validatesAddInSameOrderAsEtcd() {
         var taken = urls("http://etcd2:2380");
-        assertRefused(done(three.remove(ETCD1)).add(ETCD1, taken), Problem.ID_REMOVED);
-        assertRefused(three.add(ETCD1, taken), Problem.ID_EXISTS);
-        assertRefused(three.add(FOURTH, taken), Problem.PEER_URL_EXISTS);
-        assertRefused(three.add(FOURTH, urls("http://new:1", "http://etcd3:2380")), Problem.PEER_URL_EXISTS);
+        assertRejected(done(three.remove(ETCD1)).add(ETCD1, taken), Problem.ID_REMOVED);
+        assertRejected(three.add(ETCD1, taken), Problem.ID_EXISTS);
+        assertRejected(three.add(FOURTH, taken), Problem.PEER_URL_EXISTS);
+        assertRejected(three.add(FOURTH, urls("http://new:1", "http://etcd3:2380")), Problem.PEER_URL_EXISTS);
     }
 
     @Test
-    void theLastMemberStays() {
+    void cannotRemoveLastMember() {
         var one = done(done(three.remove(ETCD1)).remove(ETCD2));
-        assertRefused(one.remove(ETCD3), Problem.LAST_MEMBER);
+        assertRejected(one.remove(ETCD3), Problem.LAST_MEMBER);
     }
 
     @Test
-    void theUrlsOfARemovedMemberAreFreeAndItsIdIsNot() {
+    void allowsReuseOfRemovedUrlsButNotIds() {
         var two = done(three.remove(ETCD1));
         assertThat(two.members()).extracting(ClusterMember::id).containsExactly(ETCD3, ETCD2);
-        assertRefused(two.remove(ETCD1), Problem.ID_REMOVED);
-        assertRefused(two.remove(FOURTH), Problem.ID_NOT_FOUND);
+        assertRejected(two.remove(ETCD1), Problem.ID_REMOVED);
+        assertRejected(two.remove(FOURTH), Problem.ID_NOT_FOUND);
         assertThat(done(two.add(FOURTH, urls("http://etcd1:2380"))).member(FOURTH))
                 .isPresent();
     }
 
     @Test
-    void aMemberMovesToUrlsThatAreItsOwnOrFree() {
+    void movesOnlyToOwnOrUnusedUrls() {
         var moved = done(three.move(ETCD1, urls("http://h:1")));
         assertThat(moved.member(ETCD1)).contains(ClusterMember.unstarted(ETCD1, "etcd1", urls("http://h:1")));
         assertThat(done(three.move(ETCD1, urls("http://etcd1:2380")))).isEqualTo(three);
-        assertRefused(three.move(ETCD1, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
-        assertRefused(three.move(FOURTH, urls("http://h:1")), Problem.ID_NOT_FOUND);
-        assertRefused(done(three.remove(ETCD1)).move(ETCD1, urls("http://h:1")), Problem.ID_REMOVED);
+        assertRejected(three.move(ETCD1, urls("http://etcd2:2380")), Problem.PEER_URL_EXISTS);
+        assertRejected(three.move(FOURTH, urls("http://h:1")), Problem.ID_NOT_FOUND);
+        assertRejected(done(three.remove(ETCD1)).move(ETCD1, urls("http://h:1")), Problem.ID_REMOVED);
     }
 
     @Test
-    void foundingWithoutMembersIsRefused() {
-        assertThatThrownBy(() -> Membership.founding(Map.<String, List<MemberUrl>>of(), "x"))
+    void rejectsEmptyInitialCluster() {
+        assertThatThrownBy(() -> Membership.initial(Map.<String, List<MemberUrl>>of(), "x"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a cluster needs at least one member");
     }
 
     @Test
-    void foundingWithTheSameUrlTwiceIsRefused() {
+    void rejectsDuplicateInitialUrls() {
         var peers = Map.of("a", urls("http://h:1"), "b", urls("http://h:2", "http://h:1"));
 
-        assertThatThrownBy(() -> Membership.founding(peers, "x"))
+        assertThatThrownBy(() -> Membership.initial(peers, "x"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("same peer URL");
     }
 
     @Test
-    void memberWithoutPeerUrlIsRefused() {
-        assertThatThrownBy(() -> Membership.founding(Map.of("a", List.of()), "x"))
+    void rejectsMemberWithoutPeerUrl() {
+        assertThatThrownBy(() -> Membership.initial(Map.of("a", List.of()), "x"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("no valid URLs given");
     }
 
     @Test
-    void memberUnderAnotherIdIsRefused() {
+    void rejectsMemberStoredUnderWrongId() {
         var members = three.byId().plus(new MemberId(7), three.members().getFirst());
 
         assertThatThrownBy(() -> new Membership(three.clusterId(), members, HashTreePSet.empty()))
@@ -224,7 +224,7 @@ class MembershipTest {
     }
 
     @Test
-    void memberThatIsPresentAndRemovedIsRefused() {
+    void rejectsMemberThatIsPresentAndRemoved() {
         assertThatThrownBy(() -> new Membership(three.clusterId(), three.byId(), HashTreePSet.singleton(ETCD1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("member ade526d28b1f92f7 is listed as both removed and present");
@@ -241,8 +241,8 @@ class MembershipTest {
         return ((Membership.Change.Done) change).next();
     }
 
-    private static void assertRefused(Membership.Change change, Problem problem) {
-        assertThat(change).isEqualTo(new Membership.Change.Refused(problem));
+    private static void assertRejected(Membership.Change change, Problem problem) {
+        assertThat(change).isEqualTo(new Membership.Change.Rejected(problem));
     }
 
     private static List<MemberUrl> urls(String... texts) {

@@ -21,7 +21,7 @@ class ConfigFileTest {
     private Path folder;
 
     @Test
-    void keysCountAsTheirFlags() throws Exception {
+    void keysSetCorrespondingFlags() throws Exception {
         var byFile = run("""
                         # a comment
                         name: 'x'
@@ -53,7 +53,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void sampleThatComesWithEtcdIsTaken() throws Exception {
+    void acceptsEtcdSampleFile() throws Exception {
         String sample = // its keys and values, without the comments
                 """
                 name: 'default'
@@ -145,20 +145,20 @@ class ConfigFileTest {
                 """,
                 "socket-options: {reuse-port: true}"
             })
-    void whatOnlySamplesOfOtherVersionsHaveChangesNothing(String lines) throws Exception {
+    void ignoresKeysFromSamplesOfOtherVersions(String lines) throws Exception {
         assertThat(run(lines).config()).isEqualTo(run("", Map.of()).config());
     }
 
     @Test
-    void aKeyOfAnotherVersionIsAWarningUnlessSomebodyReliesOnIt() throws Exception {
+    void keyOfAnotherVersionOnlyWarnsIfSafeToIgnore() throws Exception {
         assertThat(run("memory-mlock: true").warnings())
                 .containsExactly(
                         "--memory-mlock has no effect: it configures an etcd feature that this member does not have.");
-        assertThat(refused("discovery-endpoints: x").line()).contains("--discovery-endpoints cannot be used");
+        assertThat(rejected("discovery-endpoints: x").line()).contains("--discovery-endpoints cannot be used");
     }
 
     @Test
-    void theNameInAMembersCertificateMayBeAList() throws Exception {
+    void allowedPeerNameMayBeList() throws Exception {
         assertThat(run(peerTls("[a]")).config()).isEqualTo(run(peerTls("a")).config());
         assertThat(run(peerTls("[a, b]")).config())
                 .isEqualTo(run(peerTls("'a,b'")).config());
@@ -175,7 +175,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void valueIsTheTextAsItIsWritten() throws Exception {
+    void readsValuesVerbatim() throws Exception {
         assertThat(run("name: 010").config().name()).isEqualTo("010");
         assertThat(run("name: 1.50").config().name()).isEqualTo("1.50");
         assertThat(run("name: true").config().name()).isEqualTo("true");
@@ -186,12 +186,12 @@ class ConfigFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"false", "F", "n", "No", "OFF", "'off'"})
-    void switchesTakeTheWordsOfYamlToo(String word) throws Exception {
+    void acceptsYamlBooleanSpellings(String word) throws Exception {
         assertThat(run("enable-v2: " + word).config().access().v2Api()).isEqualTo(NodeConfig.V2Api.OFF);
     }
 
     @Test
-    void listsAreListsOrTextsWithCommas() throws Exception {
+    void acceptsSequencesAndCommaSeparatedLists() throws Exception {
         var urls = List.of("http://127.0.0.1:1", "http://127.0.0.1:2");
         for (String written : List.of("[%s, %s]", "'%s,%s'", "\n- %s\n- %s\n")) {
             var text = "listen-peer-urls: " + written.formatted(urls.toArray());
@@ -214,7 +214,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void aliasIsAReference() throws Exception {
+    void resolvesAliases() throws Exception {
         assertThat(run("""
                                         listen-peer-urls: https://localhost:1
                                         client-transport-security: &tls
@@ -224,13 +224,13 @@ class ConfigFileTest {
     }
 
     @Test
-    void keysOfAnotherMappingCanBeMergedIn() throws Exception {
+    void supportsMergeKeys() throws Exception {
         assertThat(run("<<: {name: x}").config().name()).isEqualTo("x");
         assertThat(run("<<: {name: x}\nname: y").config().name()).isEqualTo("y");
     }
 
     @Test
-    void clientsAreToldTheDefaultUrlsWhereTheFileSaysNothingElse() throws Exception {
+    void advertisesDefaultClientUrlsIfUnset() throws Exception {
         var run = run("listen-client-urls: http://127.0.0.1:1");
 
         assertThat(run.config().urls().advertiseClient())
@@ -242,7 +242,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void flagsAndVariablesBesideAFileAreIgnoredWithOneWarning() throws Exception {
+    void ignoresFlagsAndVariablesWithOneWarning() throws Exception {
         var run = run(
                 "name: x",
                 Map.of("ETCD_DATA_DIR", "/d", "ETCD_NAME", "y", "ETCD_NAM", "z", "HOME", "/"),
@@ -260,7 +260,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void fileIsNamedByTheVariableTooButTheFlagGoesFirst() throws Exception {
+    void configFileFlagTakesPrecedenceOverVariable() throws Exception {
         write("name: x");
         var variables = Map.of("ETCD_CONFIG_FILE", file().toString());
 
@@ -274,7 +274,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void wordsThatCannotBeParsedAreRefusedBesideAFileToo() throws Exception {
+    void rejectsUnparsableFlagsEvenWithConfigFile() throws Exception {
         write("name: x");
 
         assertThat(catchThrowableOfType(
@@ -317,64 +317,64 @@ class ConfigFileTest {
                 "name: *x | line 1: found undefined alias x.",
                 "name: x~---~name: y | more than one document."
             })
-    void whatIsWrongInTheFileIsOneLineWithItsPlace(String text, String reason) throws Exception {
-        var refused = refused(text.replace('~', '\n'));
+    void reportsErrorsWithLineNumber(String text, String reason) throws Exception {
+        var rejected = rejected(text.replace('~', '\n'));
 
-        assertThat(refused.line())
+        assertThat(rejected.line())
                 .isEqualTo("error verifying flags, " + file() + ": " + reason + " See 'e3fx node --help'.");
-        assertThat(refused.exitStatus()).isEqualTo(1);
+        assertThat(rejected.exitStatus()).isEqualTo(1);
     }
 
     @Test
-    void settingsThatDontGoTogetherAreRefusedAsOnTheCommandLine() throws Exception {
-        assertThat(refused("heartbeat-interval: 0").line())
+    void rejectsConflictingSettingsLikeCommandLine() throws Exception {
+        assertThat(rejected("heartbeat-interval: 0").line())
                 .isEqualTo(
                         "error verifying flags, --heartbeat-interval must be >0 (set to 0ms). See 'e3fx node --help'.");
-        assertThat(refused("proxy: 'on'").line()).contains("--proxy cannot be used");
+        assertThat(rejected("proxy: 'on'").line()).contains("--proxy cannot be used");
     }
 
     @Test
-    void fileThatCannotBeReadIsOneLine() {
-        assertThat(refusedFile(Path.of("/nosuch/x.yml")).line())
+    void reportsUnreadableFile() {
+        assertThat(rejectedFile(Path.of("/nosuch/x.yml")).line())
                 .contains("flags, open /nosuch/x.yml: no such file or directory.");
-        assertThat(refusedFile(folder).line()).contains("flags, read " + folder + ": is a directory.");
+        assertThat(rejectedFile(folder).line()).contains("flags, read " + folder + ": is a directory.");
     }
 
     @Test
-    void fileThatIsTooLongIsRefusedAndOneAtTheLimitIsNot() throws Exception {
+    void enforcesFileSizeLimit() throws Exception {
         String comment = "#".repeat(YamlNodes.MAX_BYTES);
 
         assertThat(run(comment)).isEqualTo(run("", Map.of()));
-        assertThat(refused(comment + "#").line()).contains(": more than 262144 bytes.");
+        assertThat(rejected(comment + "#").line()).contains(": more than 262144 bytes.");
     }
 
     @Test
-    void bytesThatAreNoTextAreRefused() throws Exception {
+    void rejectsInvalidUtf8() throws Exception {
         Files.write(file(), new byte[] {'n', 'a', 'm', 'e', ':', ' ', (byte) 0x80});
-        assertThat(refusedFile(file()).line()).contains(file() + ": not valid UTF-8.");
+        assertThat(rejectedFile(file()).line()).contains(file() + ": not valid UTF-8.");
 
-        assertThat(refused("\u0000\u0001\u0002").line())
+        assertThat(rejected("\u0000\u0001\u0002").line())
                 .contains(file() + ": special characters are not allowed.")
                 .doesNotContainPattern("[\\x00-\\x1f]");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[", "{a: ", "- ", "? "})
-    void bracketsInBracketsEndAtALimit(String bracket) throws Exception {
-        assertThat(refused(bracket.repeat(1000)).line()).contains("nested deeper than 16 levels");
+    void limitsNestingDepth(String bracket) throws Exception {
+        assertThat(rejected(bracket.repeat(1000)).line()).contains("nested deeper than 16 levels");
     }
 
     @Test
-    void aliasesInAliasesAreRefused() throws Exception {
+    void rejectsNestedAliases() throws Exception {
         var text = new StringBuilder("a0: &a0 [x,x,x,x,x,x,x,x,x]\n");
         for (int i = 1; i < 10; i++) {
             String before = "*a" + (i - 1);
             text.append("a%d: &a%d [%s]\n".formatted(i, i, (before + " ,").repeat(9)));
         }
 
-        assertThat(refused(text.toString()).line())
+        assertThat(rejected(text.toString()).line())
                 .contains("Number of aliases for non-scalar nodes exceeds the specified max=50");
-        assertThat(refused("cors: &x [*x]").line()).contains("an entry of cors must be a single value");
+        assertThat(rejected("cors: &x [*x]").line()).contains("an entry of cors must be a single value");
     }
 
     private Path file() {
@@ -395,12 +395,12 @@ class ConfigFileTest {
         return (Invocation.Run) Invocation.of(List.of(words), variables);
     }
 
-    private ConfigException refused(String text) throws IOException {
+    private ConfigException rejected(String text) throws IOException {
         write(text);
-        return refusedFile(file());
+        return rejectedFile(file());
     }
 
-    private static ConfigException refusedFile(Path file) {
+    private static ConfigException rejectedFile(Path file) {
         return catchThrowableOfType(
                 ConfigException.class, () -> Invocation.of(List.of("--config-file=" + file), Map.of()));
     }

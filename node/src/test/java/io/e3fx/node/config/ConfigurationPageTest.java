@@ -2,8 +2,8 @@ package io.e3fx.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.config.Flag.Treatment.OfAnotherVersion;
-import io.e3fx.node.config.Flag.Treatment.Refused;
+import io.e3fx.node.config.Flag.Treatment.OtherVersion;
+import io.e3fx.node.config.Flag.Treatment.Rejected;
 import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.Flag.Treatment.WithoutEffect;
 import java.nio.file.Files;
@@ -16,14 +16,14 @@ class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../docs/configuration.md");
 
     @Test
-    void tableOnThePageIsTheTableOfFlags() throws Exception {
+    void documentedTableMatchesFlags() throws Exception {
         List<String> onPage = Files.readAllLines(PAGE).stream()
                 .filter(line -> line.startsWith("| `"))
                 .toList();
 
         assertThat(onPage)
                 .containsExactlyElementsOf(Flags.ALL.stream()
-                        .filter(flag -> !(flag.treatment() instanceof OfAnotherVersion))
+                        .filter(flag -> !(flag.treatment() instanceof OtherVersion))
                         .map(ConfigurationPageTest::row)
                         .toList());
     }
@@ -33,8 +33,8 @@ class ConfigurationPageTest {
         String meaningAndStatus = switch (flag.treatment()) {
             case Used used -> used.help() + " | supported";
             case WithoutEffect without -> "No effect: " + without.reason() + ". | accepted with a warning";
-            case OfAnotherVersion _ -> throw new IllegalArgumentException(flag.name());
-            case Refused refused -> "Unavailable: " + refused.reason() + ". | rejected";
+            case OtherVersion _ -> throw new IllegalArgumentException(flag.name());
+            case Rejected rejected -> "Unavailable: " + rejected.reason() + ". | rejected";
         };
         return "| `%s` | %s | %s |".formatted(flag.name(), defaultText, meaningAndStatus);
     }

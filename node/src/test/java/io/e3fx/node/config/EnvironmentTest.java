@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EnvironmentTest {
 
     @Test
-    void variablesCountAsTheirFlags() throws Exception {
+    void variablesSetCorrespondingFlags() throws Exception {
         var byVariables = run(Map.of(
                 "ETCD_NAME", "x",
                 "ETCD_DATA_DIR", "/d",
@@ -35,7 +35,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void flagsAndVariablesOfDifferentSettingsGoTogether() throws Exception {
+    void combinesFlagsAndVariablesOfDifferentSettings() throws Exception {
         var config = run(Map.of("ETCD_NAME", "x"), "--data-dir", "/d").config();
 
         assertThat(config.name()).isEqualTo("x");
@@ -52,15 +52,15 @@ class EnvironmentTest {
     }
 
     @Test
-    void flagAndItsVariableTogetherAreFatalEvenWhereTheVariableIsEmptyOrBroken() {
+    void flagConflictsWithItsVariableEvenIfEmptyOrInvalid() {
         for (String value : List.of("x", "", "a\nb")) {
-            var refused = refused(Map.of("ETCD_NAME", value, "ETCD_HEARTBEAT_INTERVAL", "abc"), "--name=y");
+            var rejected = rejected(Map.of("ETCD_NAME", value, "ETCD_HEARTBEAT_INTERVAL", "abc"), "--name=y");
 
-            assertThat(refused.line())
+            assertThat(rejected.line())
                     .isEqualTo("conflicting environment variable \"ETCD_NAME\" is shadowed by"
                             + " corresponding command-line flag (either unset environment"
                             + " variable or disable flag)");
-            assertThat(refused.exitStatus()).isEqualTo(1);
+            assertThat(rejected.exitStatus()).isEqualTo(1);
         }
     }
 
@@ -77,11 +77,11 @@ class EnvironmentTest {
                 "ETCD_CONFIG_FILE | /nosuch/x.yml | open /nosuch/x.yml: no such file or directory.",
                 "ETCD_PROXY | on | --proxy cannot be used: proxy mode is not supported; every member accepts every request."
             })
-    void whatIsWrongInAVariableEndsWithStatus1(String variable, String value, String reason) {
-        var refused = refused(Map.of(variable, value));
+    void invalidVariableExitsWithStatus1(String variable, String value, String reason) {
+        var rejected = rejected(Map.of(variable, value));
 
-        assertThat(refused.line()).isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
-        assertThat(refused.exitStatus()).isEqualTo(1);
+        assertThat(rejected.line()).isEqualTo("error verifying flags, " + reason + " See 'e3fx node --help'.");
+        assertThat(rejected.exitStatus()).isEqualTo(1);
     }
 
     @Test
@@ -91,7 +91,7 @@ class EnvironmentTest {
     }
 
     @Test
-    void unknownVariableIsOneWarningWithoutItsValue() throws Exception {
+    void warnsAboutUnknownVariableWithoutShowingValue() throws Exception {
         assertThat(run(Map.of(
                                 "ETCD_NAM", "secret",
                                 "ETCD_LISTEN_CLIENT_URL", "",
@@ -107,13 +107,13 @@ class EnvironmentTest {
     }
 
     @Test
-    void variableWithoutEffectIsOneWarning() throws Exception {
+    void warnsAboutVariableWithoutEffect() throws Exception {
         assertThat(run(Map.of("ETCD_MAX_WALS", "7")).warnings())
                 .containsExactly("--max-wals has no effect: this member manages its log files automatically.");
     }
 
     @Test
-    void helpAndVersionDoNotLookAtVariables() throws Exception {
+    void helpAndVersionIgnoreVariables() throws Exception {
         var broken = Map.of("ETCD_HEARTBEAT_INTERVAL", "abc", "ETCD_CONFIG_FILE", "/nosuch");
 
         assertThat(Invocation.of(List.of("--help"), broken)).isEqualTo(new Invocation.Help());
@@ -124,7 +124,7 @@ class EnvironmentTest {
         return (Invocation.Run) Invocation.of(List.of(words), variables);
     }
 
-    private static ConfigException refused(Map<String, String> variables, String... words) {
+    private static ConfigException rejected(Map<String, String> variables, String... words) {
         return catchThrowableOfType(ConfigException.class, () -> Invocation.of(List.of(words), variables));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FlagTypesTest {
 
     @Test
-    void countGoesFromZeroToTheLargestLong() throws Exception {
+    void countRangesFromZeroToLongMax() throws Exception {
         assertThat(FlagTypes.COUNT.parse("0")).isZero();
         assertThat(FlagTypes.COUNT.parse("9223372036854775807")).isEqualTo(Long.MAX_VALUE);
         assertThatThrownBy(() -> FlagTypes.COUNT.parse("9223372036854775808")).hasMessage("value out of range");
@@ -38,12 +38,12 @@ class FlagTypesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "s", ".s", "5 s", "5d", "1h30"})
-    void durationWithoutUnitIsRefused(String text) {
+    void rejectsDurationWithoutUnit(String text) {
         assertThatThrownBy(() -> FlagTypes.DURATION.parse(text)).hasMessage("parse error");
     }
 
     @Test
-    void wordsAreStrippedAndEachIsThereOnce() throws Exception {
+    void stripsAndDeduplicatesWords() throws Exception {
         assertThat(FlagTypes.WORDS.parse("b, a,b")).containsExactly("b", "a");
         assertThat(FlagTypes.WORDS.parse("")).containsExactly("*");
     }
@@ -68,7 +68,7 @@ class FlagTypesTest {
                 ",",
                 "http://a,"
             })
-    void whatIsNoOriginIsRefused(String text) {
+    void rejectsInvalidOrigins(String text) {
         assertThatThrownBy(() -> FlagTypes.ORIGINS.parse(text))
                 .isInstanceOf(InvalidValueException.class)
                 .hasMessageStartingWith("an origin must be");

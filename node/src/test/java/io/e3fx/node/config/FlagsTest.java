@@ -17,7 +17,7 @@ class FlagsTest {
     }
 
     @Test
-    void everyNameIsThereOnceAndIsFound() {
+    void namesAreUniqueAndResolvable() {
         assertThat(Flags.ALL).extracting(Flag::name).doesNotHaveDuplicates();
         for (Flag<?> flag : Flags.ALL) {
             assertThat(Flags.named(flag.name()))
@@ -27,7 +27,7 @@ class FlagsTest {
     }
 
     @Test
-    void noFlagWithTheDefaultOfAnotherTreatmentStopsTheNode() throws Exception {
+    void acceptsUnsupportedFlagsWithDefaultValues() throws Exception {
         for (Flag<?> flag : OtherFlags.ALL) {
             assertThat(Invocation.of(List.of("--" + flag.name() + "=" + flag.defaultText()), Map.of()))
                     .as(flag.name())

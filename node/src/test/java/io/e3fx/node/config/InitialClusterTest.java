@@ -24,14 +24,14 @@ class InitialClusterTest {
     }
 
     @Test
-    void memberWithSeveralUrlsIsNamedSeveralTimes() throws Exception {
+    void repeatedNameAddsUrlsToMember() throws Exception {
         assertThat(of("a=http://a:2,b=http://b:1,a=http://a:1", "a", "http://a:1", "http://a:2")
                         .peerUrlsByName())
                 .containsExactly(entry("a", List.of(http("a", 1), http("a", 2))), entry("b", List.of(http("b", 1))));
     }
 
     @Test
-    void commasTooManyAndBlanksAroundUrlsDontMatter() throws Exception {
+    void ignoresExtraCommasAndWhitespace() throws Exception {
         assertThat(of(",a= http://a:1 ,,", "a", "http://a:1").peerUrlsByName())
                 .containsExactly(entry("a", List.of(http("a", 1))));
     }
@@ -58,18 +58,18 @@ class InitialClusterTest {
                 "default=http://H:1 | --initial-cluster has default=http://H:1 but missing from --initial-advertise-peer-urls=http://h:1",
                 "default=http://h:1,b=https://b:1 | --initial-cluster has https://b:1, but --listen-peer-urls has http: either all members use peer TLS, or none does"
             })
-    void whatCannotBeFoundedEndsWithStatus1(String text, String message) {
-        var refused = refused(of(text, "default", "http://h:1"));
+    void invalidInitialClusterExitsWithStatus1(String text, String message) {
+        var rejected = rejected(of(text, "default", "http://h:1"));
 
-        assertThat(refused.line()).isEqualTo(message.replace("``", ""));
-        assertThat(refused.exitStatus()).isEqualTo(1);
+        assertThat(rejected.line()).isEqualTo(message.replace("``", ""));
+        assertThat(rejected.exitStatus()).isEqualTo(1);
     }
 
     @Test
-    void advertisedUrlThatTheClusterDoesNotHaveIsRefused() {
-        var refused = refused(of("a=http://h:1,b=http://b:1", "a", "http://h:1", "http://h:2"));
+    void rejectsAdvertisedUrlMissingFromCluster() {
+        var rejected = rejected(of("a=http://h:1,b=http://b:1", "a", "http://h:1", "http://h:2"));
 
-        assertThat(refused.line())
+        assertThat(rejected.line())
                 .isEqualTo(
                         "--initial-advertise-peer-urls has http://h:2 but missing from --initial-cluster=a=http://h:1");
     }
@@ -94,7 +94,7 @@ class InitialClusterTest {
         return new NodeUrl(Scheme.HTTP, host, port);
     }
 
-    private static ConfigException refused(InitialCluster cluster) {
+    private static ConfigException rejected(InitialCluster cluster) {
         return catchThrowableOfType(ConfigException.class, cluster::peerUrlsByName);
     }
 }

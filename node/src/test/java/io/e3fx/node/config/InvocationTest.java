@@ -61,7 +61,7 @@ class InvocationTest {
                         List.of()),
                 new Operation(
                         new StandardInput.Ignored(),
-                        NodeConfig.FaultOrders.REFUSED,
+                        NodeConfig.FaultInjectionMode.DISABLED,
                         new Logging(LogLevel.INFO, List.of(Standard.ERROR))));
 
         assertThat(Invocation.of(List.of(), Map.of())).isEqualTo(new Invocation.Run(expected, List.of()));
@@ -138,7 +138,7 @@ class InvocationTest {
     }
 
     @Test
-    void everyFlagHasItsPlaceInTheConfig() throws Exception {
+    void mapsEveryFlagToConfig() throws Exception {
         var expected = new NodeConfig(
                 "etcd2",
                 new Urls(
@@ -187,8 +187,8 @@ class InvocationTest {
                                         Duration.ofHours(1)))),
                         List.of()),
                 new Operation(
-                        new StandardInput.EndsNode(Optional.of(Path.of("/run/stay"))),
-                        NodeConfig.FaultOrders.TAKEN,
+                        new StandardInput.ExitOnClose(Optional.of(Path.of("/run/stay"))),
+                        NodeConfig.FaultInjectionMode.ENABLED,
                         new Logging(LogLevel.WARN, List.of(Standard.OUTPUT, new LogOutput.File(Path.of("/log/2"))))));
 
         assertThat(config(
@@ -232,7 +232,7 @@ class InvocationTest {
     }
 
     @Test
-    void oneDashOrTwoAndEqualsOrBlankAreTheSame() throws Exception {
+    void acceptsOneOrTwoDashesAndEqualsOrSpace() throws Exception {
         for (var words :
                 List.of(List.of("-name", "x"), List.of("--name", "x"), List.of("-name=x"), List.of("--name=x"))) {
             assertThat(config(words.toArray(String[]::new)).name()).isEqualTo("x");
@@ -240,7 +240,7 @@ class InvocationTest {
     }
 
     @Test
-    void lastOfSeveralCounts() throws Exception {
+    void lastOccurrenceWins() throws Exception {
         assertThat(config("--name", "x", "--name", "y").name()).isEqualTo("y");
     }
 
@@ -253,26 +253,26 @@ class InvocationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "t", "T", "true", "TRUE", "True"})
-    void switchIsOnAloneOrWithAWordForTrue(String word) throws Exception {
+    void booleanFlagIsEnabledWithoutValueOrWithTrue(String word) throws Exception {
         assertThat(config("--exit-on-stdin-close=" + word).operation().standardInput())
-                .isEqualTo(new StandardInput.EndsNode(Optional.empty()));
+                .isEqualTo(new StandardInput.ExitOnClose(Optional.empty()));
         assertThat(config("--exit-on-stdin-close").operation().standardInput())
-                .isEqualTo(new StandardInput.EndsNode(Optional.empty()));
+                .isEqualTo(new StandardInput.ExitOnClose(Optional.empty()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "f", "F", "false", "FALSE", "False"})
-    void switchIsOffWithAWordForFalse(String word) throws Exception {
+    void booleanFlagIsDisabledWithFalse(String word) throws Exception {
         assertThat(config("--enable-v2=" + word).access().v2Api()).isEqualTo(V2Api.OFF);
     }
 
     @Test
-    void doubleDashAtTheEndIsNothing() throws Exception {
+    void ignoresTrailingDoubleDash() throws Exception {
         assertThat(config("--name", "x", "--").name()).isEqualTo("x");
     }
 
     @Test
-    void dataDirectoryAndInitialClusterFollowTheName() throws Exception {
+    void derivesDataDirectoryAndInitialClusterFromName() throws Exception {
         var config = config("--name", "x", "--initial-advertise-peer-urls", "http://h:2,http://h:1");
 
         assertThat(config.storage().dataDir()).isEqualTo(Path.of("x.etcd"));
@@ -296,7 +296,7 @@ class InvocationTest {
     }
 
     @Test
-    void sameUrlTwiceCountsOnce() throws Exception {
+    void deduplicatesUrls() throws Exception {
         assertThat(config("--listen-peer-urls", "http://localhost:1,http://localhost:1")
                         .urls()
                         .listenPeer())
@@ -312,7 +312,7 @@ class InvocationTest {
     }
 
     @Test
-    void timesAreTakenUpToTheirLimits() throws Exception {
+    void acceptsTimingsAtTheirLimits() throws Exception {
         var shortest = config("--heartbeat-interval=1", "--election-timeout=5").cluster();
         var longest =
                 config("--heartbeat-interval=10000", "--election-timeout=50000").cluster();
@@ -323,7 +323,7 @@ class InvocationTest {
     }
 
     @Test
-    void brokenInitialClusterIsNoErrorUntilItIsNeeded() throws Exception {
+    void validatesInitialClusterLazily() throws Exception {
         assertThat(config("--initial-cluster", "nonsense").cluster().initial().text())
                 .isEqualTo("nonsense");
     }
@@ -339,7 +339,7 @@ class InvocationTest {
     }
 
     @Test
-    void refusedFlagIsAcceptedWithItsDefault() throws Exception {
+    void acceptsUnsupportedFlagWithDefaultValue() throws Exception {
         assertThat(run(
                                 "--auto-tls=false",
                                 "--client-cert-auth=F",
@@ -353,7 +353,7 @@ class InvocationTest {
     }
 
     @Test
-    void debugGoesBeforeTheLevelAndTheNewNameOfTheOutputsBeforeTheOld() throws Exception {
+    void debugOverridesLogLevelAndLogOutputsOverridesLogOutput() throws Exception {
         assertThat(config("--debug", "--log-level=error").operation().logging().level())
                 .isEqualTo(LogLevel.DEBUG);
         assertThat(config("--log-output=stdout").operation().logging().outputs())
@@ -371,21 +371,21 @@ class InvocationTest {
     }
 
     @Test
-    void zeroSnapshotsMeansAll() throws Exception {
-        assertThat(config("--max-snapshots=0").storage().keptSnapshots()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(config("--max-snapshots=99999999999").storage().keptSnapshots())
+    void zeroMaxSnapshotsRetainsAll() throws Exception {
+        assertThat(config("--max-snapshots=0").storage().retainedSnapshots()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(config("--max-snapshots=99999999999").storage().retainedSnapshots())
                 .isEqualTo(Integer.MAX_VALUE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-h", "--h", "-help", "--help", "--help=true", "-h=5"})
-    void helpIsAskedForInManyWays(String word) throws Exception {
+    void recognizesAllHelpSpellings(String word) throws Exception {
         assertThat(Invocation.of(List.of("--name", "x", word, "--nosuchflag"), Map.of()))
                 .isEqualTo(new Invocation.Help());
     }
 
     @Test
-    void versionIsAskedForEvenWhereTheOtherFlagsDontGoTogether() throws Exception {
+    void versionFlagWorksDespiteConflictingFlags() throws Exception {
         assertThat(Invocation.of(List.of("--version", "--heartbeat-interval", "0"), Map.of()))
                 .isEqualTo(new Invocation.Version());
         assertThat(Invocation.of(List.of("--version=false"), Map.of())).isInstanceOf(Invocation.Run.class);

@@ -22,12 +22,12 @@ class NodeUrlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://my_host:1", "http://[FE80::1]:1", "http://Host.example-domain.org:80", "http://:1"})
-    void textIsWhatWasGiven(String text) throws Exception {
+    void textRoundTrips(String text) throws Exception {
         assertThat(NodeUrl.parse(text).text()).isEqualTo(text);
     }
 
     @Test
-    void schemeBecomesLowerCaseAndBlanksAroundGo() throws Exception {
+    void lowerCasesSchemeAndStripsWhitespace() throws Exception {
         assertThat(NodeUrl.parse(" HTTP://Host:1 ")).hasToString("http://Host:1");
     }
 
@@ -61,7 +61,7 @@ class NodeUrlTest {
                 "http://h:99999 | parse \"http://h:99999\": invalid port \":99999\" after host",
                 "http://h:1/ | URL must not contain a path: http://h:1/"
             })
-    void whatIsNoUrlOfAMemberIsRefusedWithItsReason(String text, String reason) {
+    void rejectsInvalidUrlWithReason(String text, String reason) {
         assertThatThrownBy(() -> NodeUrl.parse(text))
                 .isInstanceOf(InvalidValueException.class)
                 .message()
@@ -69,13 +69,13 @@ class NodeUrlTest {
     }
 
     @Test
-    void controlCharacterIsRefusedAndEscaped() {
+    void rejectsAndEscapesControlCharacter() {
         assertThatThrownBy(() -> NodeUrl.parse("http://h\n:1"))
                 .hasMessage("parse \"http://h\\n:1\": invalid control character in URL");
     }
 
     @Test
-    void portOutsideItsRangeCannotBe() {
+    void rejectsPortOutOfRange() {
         assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", -1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new NodeUrl(Scheme.HTTP, "h", 65536)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -25,18 +25,18 @@ class SimilarFlagTest {
         "client-cert, client-cert-auth",
         "hepl, help"
     })
-    void mistypedFlagLeadsToTheOneThatWasMeant(String word, String flag) {
+    void suggestsIntendedFlag(String word, String flag) {
         assertThat(SimilarWord.to(word, Flags.NAMES)).contains(flag);
     }
 
     @Test
-    void firstInTheAlphabetOfSeveralThatAreEquallyNear() {
+    void breaksTiesAlphabetically() {
         assertThat(SimilarWord.to("ac", List.of("b", "ad", "ab"))).contains("ab");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tls-version", "wal", "port-2379-tcp-addr", "li", "1", ""})
-    void nothingIsMeantByAWordFromWhichAllNamesAreFar(String word) {
+    void suggestsNothingForDissimilarWord(String word) {
         assertThat(SimilarWord.to(word, List.of("fault-injection", "listen-client-urls", "cors")))
                 .isEmpty();
         assertThat(SimilarWord.hint(word, List.of("fault-injection"), name -> "--" + name))
@@ -52,7 +52,7 @@ class SimilarFlagTest {
     }
 
     @Test
-    void nobodyIsLedToAFlagOfAnOldEtcd() {
+    void neverSuggestsObsoleteFlags() {
         assertThat(SimilarWord.to("w", Flags.NAMES)).isEmpty();
         assertThat(Flags.SETTINGS).doesNotContain("v", "force", "help", "version");
     }

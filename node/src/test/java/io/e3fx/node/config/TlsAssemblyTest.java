@@ -27,7 +27,7 @@ class TlsAssemblyTest {
             List.of("--listen-peer-urls=https://127.0.0.1:3", "--initial-advertise-peer-urls=https://h:3");
 
     @Test
-    void everyFlagHasItsPlace() throws Exception {
+    void mapsEveryClientFlag() throws Exception {
         assertThat(tls(
                         "--cert-file=c.pem",
                         "--key-file=k.pem",
@@ -49,23 +49,23 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void clientsAreAskedForNothingByDefault() throws Exception {
+    void requestsNoClientCertificateByDefault() throws Exception {
         assertThat(tls("--cert-file=c.pem", "--key-file=k.pem"))
                 .contains(new TlsSettings(
                         Path.of("c.pem"),
                         Path.of("k.pem"),
-                        new Clients(Certificates.NOT_ASKED, Optional.empty(), Optional.empty(), new AllowedName.Any()),
+                        new Clients(Certificates.NOT_REQUESTED, Optional.empty(), Optional.empty(), new AllowedName.Any()),
                         List.of(),
                         Versions.BOTH));
     }
 
     @Test
-    void clientsMustShowACertificateWhereAuthoritiesAreNamed() throws Exception {
+    void trustedCaRequiresClientCertificate() throws Exception {
         assertThat(certificates("--trusted-ca-file=ca.pem")).isEqualTo(Certificates.REQUIRED);
     }
 
     @Test
-    void certificatesNameUsersWhereTheFlagSaysSo() throws Exception {
+    void clientCertAuthIdentifiesUsersByCertificate() throws Exception {
         assertThat(certificates("--client-cert-auth")).isEqualTo(Certificates.NAMES_USER);
     }
 
@@ -85,15 +85,15 @@ class TlsAssemblyTest {
                 "--cert-file=x.pem | KeyFile and CertFile must both be present[key: , cert: x.pem]",
                 "--key-file=x.pem | KeyFile and CertFile must both be present[key: x.pem, cert: ]"
             })
-    void halfOfTheFilesIsNotEnough(String flag, String message) {
-        var refused = catchThrowableOfType(ConfigException.class, () -> tls(flag));
+    void requiresBothCertificateAndKey(String flag, String message) {
+        var rejected = catchThrowableOfType(ConfigException.class, () -> tls(flag));
 
-        assertThat(refused.line()).isEqualTo(message);
-        assertThat(refused.exitStatus()).isEqualTo(1);
+        assertThat(rejected.line()).isEqualTo(message);
+        assertThat(rejected.exitStatus()).isEqualTo(1);
     }
 
     @Test
-    void filesDontCountForHttpAndThatIsAWarning() throws Exception {
+    void warnsThatFilesAreIgnoredForHttp() throws Exception {
         var run = run(Stream.of(
                 "--listen-client-urls=http://127.0.0.1:1",
                 "--advertise-client-urls=https://h:1",
@@ -108,7 +108,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void rulesAboutCertificatesThatNobodyIsAskedForAreAWarning() throws Exception {
+    void warnsAboutCertificateRulesWithoutClientAuth() throws Exception {
         assertThat(run(Stream.of("--client-crl-file=r.pem", "--client-cert-allowed-hostname=h"))
                         .warnings())
                 .containsExactly(
@@ -117,7 +117,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void everyFlagForPeersHasItsPlace() throws Exception {
+    void mapsEveryPeerFlag() throws Exception {
         assertThat(run(Stream.concat(
                                 PEER_HTTPS.stream(),
                                 Stream.of(
@@ -150,21 +150,21 @@ class TlsAssemblyTest {
                 "--peer-cert-file=x.pem | KeyFile and CertFile must both be present[key: , cert: x.pem]",
                 "--peer-cert-file=c --peer-key-file=k --peer-cert-allowed-cn=a --peer-cert-allowed-hostname=b | AllowedCN and AllowedHostname are mutually exclusive (cn=\"a\", hostname=\"b\")"
             })
-    void whatIsWrongAboutPeersIsOneLine(String flags, String message) {
-        var refused = catchThrowableOfType(
+    void reportsInvalidPeerSettings(String flags, String message) {
+        var rejected = catchThrowableOfType(
                 ConfigException.class, () -> run(Stream.concat(PEER_HTTPS.stream(), Stream.of(flags.split(" ")))));
 
-        assertThat(refused.line()).isEqualTo(message);
-        assertThat(refused.exitStatus()).isEqualTo(1);
+        assertThat(rejected.line()).isEqualTo(message);
+        assertThat(rejected.exitStatus()).isEqualTo(1);
     }
 
     @Test
-    void peersSpeakTlsEverywhereOrNowhere() throws Exception {
-        var refused = catchThrowableOfType(
+    void rejectsMixedPeerSchemes() throws Exception {
+        var rejected = catchThrowableOfType(
                 ConfigException.class,
                 () -> run(Stream.of("--listen-peer-urls=https://127.0.0.1:3,http://127.0.0.1:4")));
 
-        assertThat(refused.line())
+        assertThat(rejected.line())
                 .isEqualTo(
                         "error verifying flags, --listen-peer-urls=http://127.0.0.1:4,https://127.0.0.1:3 must be all http or all https. See 'e3fx node --help'.");
         assertThat(run(Stream.of("--peer-cert-file=c", "--peer-client-cert-auth"))

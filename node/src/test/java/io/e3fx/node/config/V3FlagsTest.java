@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class V3FlagsTest {
     @ParameterizedTest
     @CsvSource({"1, 3600000", "1h30m, 5400000", "1.5s, 1500", "250ms, 250", "+2m, 120000"})
-    void periodIsHoursOrATime(String text, long millis) throws Exception {
+    void parsesPeriodAsHoursOrDuration(String text, long millis) throws Exception {
         assertThat(retention("periodic", text)).isEqualTo(new Retention.Period(Duration.ofMillis(millis)));
     }
 
     @ParameterizedTest
     @CsvSource({"100, 100", "+5, 5", "007, 7", "9223372036854775807, 9223372036854775807"})
-    void revisionsAreCounted(String text, long count) throws Exception {
+    void parsesRevisionCount(String text, long count) throws Exception {
         assertThat(retention("revision", text)).isEqualTo(new Retention.Revisions(count));
     }
 
@@ -70,7 +70,7 @@ class V3FlagsTest {
     }
 
     @Test
-    void negativeQuotaIsNone() throws Exception {
+    void negativeQuotaMeansUnset() throws Exception {
         assertThat(api("--quota-backend-bytes=-1").quotaBytes()).isZero();
     }
 

@@ -25,13 +25,13 @@ final class FaultsTest {
     private final Faults faults = new Faults(now::get);
 
     @Test
-    void nothingGoesWrongUnasked() {
+    void hasNoFaultsInitially() {
         assertThat(faults.on(ONE, Direction.IN)).isEmpty();
         assertThat(faults.active()).isEmpty();
     }
 
     @Test
-    void aFaultConcernsItsPeerAndItsDirectionAlone() {
+    void faultAppliesOnlyToItsPeerAndDirection() {
         faults.begin(new Fault(ONE, EnumSet.of(Direction.OUT), DROP), MINUTE);
 
         assertThat(faults.on(ONE, Direction.OUT)).contains(DROP);
@@ -41,7 +41,7 @@ final class FaultsTest {
     }
 
     @Test
-    void aFaultWithoutAPeerConcernsAllEvenTheUnknown() {
+    void faultWithoutPeerAppliesToAllPeersIncludingUnknown() {
         faults.begin(everything(DROP), MINUTE);
 
         assertThat(faults.on(TWO, Direction.IN)).contains(DROP);
@@ -49,7 +49,7 @@ final class FaultsTest {
     }
 
     @Test
-    void refusalGoesBeforeLossAndLossBeforeDelayAndDelaysAddUp() {
+    void prefersRefuseThenDropThenSummedDelays() {
         faults.begin(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
         faults.begin(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
         assertThat(faults.on(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));
@@ -62,7 +62,7 @@ final class FaultsTest {
     }
 
     @Test
-    void aFaultEndsByItselfAndTheSameAgainGetsANewEnd() {
+    void faultExpiresAndReinjectionResetsDuration() {
         faults.begin(everything(DROP), MINUTE);
         now.addAndGet(MINUTE.toNanos() / 2);
         faults.begin(everything(DROP), MINUTE);
@@ -76,32 +76,32 @@ final class FaultsTest {
     }
 
     @Test
-    void healingEndsAll() {
+    void healClearsAllFaults() {
         faults.begin(everything(DROP), MINUTE);
         faults.heal();
         assertThat(faults.on(ONE, Direction.IN)).isEmpty();
     }
 
     @Test
-    void thereAreNotMoreThanTheBoundAndThoseThatEndedMakeRoom() {
-        for (int i = 0; i < Faults.MOST; i++) {
+    void limitCountsOnlyUnexpiredFaults() {
+        for (int i = 0; i < Faults.MAX_ACTIVE; i++) {
             assertThat(faults.begin(delay(i + 1), MINUTE)).isTrue();
         }
-        assertThat(faults.begin(delay(Faults.MOST + 1), MINUTE)).isFalse();
+        assertThat(faults.begin(delay(Faults.MAX_ACTIVE + 1), MINUTE)).isFalse();
         assertThat(faults.begin(delay(1), MINUTE)).isTrue();
         now.addAndGet(MINUTE.toNanos());
-        assertThat(faults.begin(delay(Faults.MOST + 1), MINUTE)).isTrue();
+        assertThat(faults.begin(delay(Faults.MAX_ACTIVE + 1), MINUTE)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PT0S", "PT-1S", "PT1H0.001S"})
-    void aFaultLastsForALimitedTime(Duration lasting) {
-        assertThatThrownBy(() -> faults.begin(everything(DROP), lasting)).isInstanceOf(IllegalArgumentException.class);
-        assertThat(faults.begin(everything(DROP), Faults.LONGEST)).isTrue();
+    void rejectsDurationOutOfRange(Duration duration) {
+        assertThatThrownBy(() -> faults.begin(everything(DROP), duration)).isInstanceOf(IllegalArgumentException.class);
+        assertThat(faults.begin(everything(DROP), Faults.MAX_DURATION)).isTrue();
     }
 
     @Test
-    void aClockIsAsWrongAsItIsToldWithinBounds() {
+    void clockAppliesSkewWithinLimit() {
         Instant right = Instant.parse("2026-01-01T00:00:00Z");
         ShiftedClock clock = new ShiftedClock(InstantSource.fixed(right));
         assertThat(clock.instant()).isEqualTo(right);
@@ -110,7 +110,7 @@ final class FaultsTest {
         assertThat(clock.instant()).isEqualTo(right.minusSeconds(90));
         assertThat(clock.shift()).isEqualTo(Duration.ofSeconds(-90));
 
-        assertThatThrownBy(() -> clock.shiftBy(ShiftedClock.MOST.plusMillis(1).negated()))
+        assertThatThrownBy(() -> clock.shiftBy(ShiftedClock.MAX_SHIFT.plusMillis(1).negated()))
                 .isInstanceOf(IllegalArgumentException.class);
         clock.shiftBy(Duration.ZERO);
         assertThat(clock.instant()).isEqualTo(right);

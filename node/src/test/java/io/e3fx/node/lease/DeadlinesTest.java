@@ -24,108 +24,108 @@ class DeadlinesTest {
     }
 
     @Test
-    void leaseIsOverAfterItsTimeAndNotBefore() {
-        pass(Duration.ofSeconds(10).minusNanos(1));
-        assertThat(over()).isEmpty();
-        pass(Duration.ofNanos(1));
-        assertThat(over()).containsExactly(1L);
+    void leaseExpiresAfterTtlAndNotBefore() {
+        advance(Duration.ofSeconds(10).minusNanos(1));
+        assertThat(expired()).isEmpty();
+        advance(Duration.ofNanos(1));
+        assertThat(expired()).containsExactly(1L);
     }
 
     @Test
-    void renewedLeaseHasItsWholeTimeAgain() {
-        pass(Duration.ofSeconds(9));
-        assertThat(left(1)).isEqualTo(Duration.ofSeconds(1));
+    void renewalRestoresFullTtl() {
+        advance(Duration.ofSeconds(9));
+        assertThat(remaining(1)).isEqualTo(Duration.ofSeconds(1));
         assertThat(renew(1)).isTrue();
-        assertThat(left(1)).isEqualTo(Duration.ofSeconds(10));
-        pass(Duration.ofSeconds(9));
-        assertThat(over()).isEmpty();
+        assertThat(remaining(1)).isEqualTo(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(9));
+        assertThat(expired()).isEmpty();
     }
 
     @Test
-    void leaseThatIsOverCannotBeRenewed() {
-        pass(Duration.ofSeconds(11));
-        assertThat(over()).containsExactly(1L);
+    void expiredLeaseCannotBeRenewed() {
+        advance(Duration.ofSeconds(11));
+        assertThat(expired()).containsExactly(1L);
 
         assertThat(renew(1)).isFalse();
-        assertThat(left(1)).isZero();
-        assertThat(over()).as("until it is revoked").containsExactly(1L);
+        assertThat(remaining(1)).isZero();
+        assertThat(expired()).as("until it is revoked").containsExactly(1L);
     }
 
     @Test
-    void leaseWhoseTimeIsOverCanBeRenewedUntilSomebodyLooks() {
-        pass(Duration.ofSeconds(11));
+    void overdueLeaseIsRenewableUntilMarkedExpired() {
+        advance(Duration.ofSeconds(11));
         assertThat(renew(1)).isTrue();
-        assertThat(over()).isEmpty();
+        assertThat(expired()).isEmpty();
     }
 
     @Test
-    void newLeaderBeginsAnew() {
-        pass(Duration.ofSeconds(11));
-        assertThat(over()).containsExactly(1L);
+    void newLeaderRestartsTimers() {
+        advance(Duration.ofSeconds(11));
+        assertThat(expired()).containsExactly(1L);
         apply(new V3Request.LeaseRestart());
 
-        assertThat(over()).isEmpty();
-        assertThat(left(1)).isEqualTo(Duration.ofSeconds(10));
+        assertThat(expired()).isEmpty();
+        assertThat(remaining(1)).isEqualTo(Duration.ofSeconds(10));
     }
 
     @Test
-    void leaseThatIsGrantedAgainBeginsAnew() {
-        pass(Duration.ofSeconds(9));
+    void regrantedLeaseRestartsTimer() {
+        advance(Duration.ofSeconds(9));
         store = store.apply(new V3Request.LeaseRevoke(1)).next();
         apply(new V3Request.LeaseGrant(1, 20));
 
-        assertThat(left(1)).isEqualTo(Duration.ofSeconds(20));
+        assertThat(remaining(1)).isEqualTo(Duration.ofSeconds(20));
     }
 
     @Test
     void revokedLeaseIsForgotten() {
         apply(new V3Request.LeaseRevoke(1));
-        pass(Duration.ofSeconds(20));
+        advance(Duration.ofSeconds(20));
 
-        assertThat(over()).isEmpty();
+        assertThat(expired()).isEmpty();
     }
 
     @Test
-    void pauseOfTheProcessEndsNoLease() {
+    void processPauseDoesNotExpireLeases() {
         nanos += Duration.ofHours(8).toNanos();
 
-        assertThat(left(1)).isEqualTo(Duration.ofSeconds(10).minus(Deadlines.MOST_GAP));
-        assertThat(over()).isEmpty();
+        assertThat(remaining(1)).isEqualTo(Duration.ofSeconds(10).minus(Deadlines.MAX_GAP));
+        assertThat(expired()).isEmpty();
     }
 
     @Test
-    void longestLeaseDoesNotEndAtOnce() {
+    void maxTtlDoesNotOverflow() {
         apply(new V3Request.LeaseGrant(2, 9_000_000_000L));
-        pass(Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
 
-        assertThat(left(2)).isEqualTo(Duration.ofSeconds(8_999_999_999L));
-        assertThat(over()).isEmpty();
+        assertThat(remaining(2)).isEqualTo(Duration.ofSeconds(8_999_999_999L));
+        assertThat(expired()).isEmpty();
     }
 
     @Test
-    void manyLeasesAreOverInPortions() {
-        for (int id = 2; id <= Deadlines.PORTION_LEASES + 1; id++) {
+    void expiresLeasesInBatches() {
+        for (int id = 2; id <= Deadlines.MAX_BATCH_LEASES + 1; id++) {
             apply(new V3Request.LeaseGrant(id, 10));
         }
-        pass(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(10));
 
-        assertThat(over()).hasSize(Deadlines.PORTION_LEASES);
+        assertThat(expired()).hasSize(Deadlines.MAX_BATCH_LEASES);
     }
 
     @Test
-    void leasesWithManyKeysAreOverInSmallerPortions() {
+    void usesSmallerBatchesForLeasesWithManyKeys() {
         apply(new V3Request.LeaseGrant(2, 10));
         apply(new V3Request.LeaseGrant(3, 10));
-        for (int key = 0; key < Deadlines.PORTION_KEYS; key++) {
+        for (int key = 0; key < Deadlines.MAX_BATCH_KEYS; key++) {
             apply(put(key, 1 + key % 3));
         }
-        pass(Duration.ofSeconds(10));
-        assertThat(over()).hasSize(3);
+        advance(Duration.ofSeconds(10));
+        assertThat(expired()).hasSize(3);
 
-        for (int key = 0; key < Deadlines.PORTION_KEYS; key++) {
+        for (int key = 0; key < Deadlines.MAX_BATCH_KEYS; key++) {
             apply(put(key, 1));
         }
-        assertThat(over()).contains(1L).hasSizeLessThanOrEqualTo(3);
+        assertThat(expired()).contains(1L).hasSizeLessThanOrEqualTo(3);
     }
 
     private static V3Request.Put put(int key, long lease) {
@@ -138,10 +138,10 @@ class DeadlinesTest {
     }
 
     /** Advances the clock in small steps, so that the time does not count as a process pause. */
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         long end = nanos + time.toNanos();
         while (end - nanos > 0) {
-            nanos += Math.min(end - nanos, Deadlines.MOST_GAP.toNanos());
+            nanos += Math.min(end - nanos, Deadlines.MAX_GAP.toNanos());
             deadlines.follow(store.leases());
         }
     }
@@ -150,15 +150,15 @@ class DeadlinesTest {
         return deadlines.renew(store.leases(), lease(id));
     }
 
-    private Duration left(long id) {
-        return deadlines.left(store.leases(), lease(id));
+    private Duration remaining(long id) {
+        return deadlines.remaining(store.leases(), lease(id));
     }
 
     private V3Lease lease(long id) {
         return store.leases().byId().get(id);
     }
 
-    private List<Long> over() {
-        return deadlines.over(store.leases()).stream().map(V3Leases.Run::lease).toList();
+    private List<Long> expired() {
+        return deadlines.expired(store.leases()).stream().map(V3Leases.Run::lease).toList();
     }
 }

@@ -30,7 +30,7 @@ class LessorTest {
     private static final Duration TTL = Duration.ofSeconds(2);
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final Slow consensus = new Slow();
+    private final ManualConsensus consensus = new ManualConsensus();
     private long nanos;
     private final Lessor lessor = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
 
@@ -43,64 +43,64 @@ class LessorTest {
 
     @Test
     void leaseThatIsNotRenewedIsRevokedThroughTheLog() {
-        pass(TTL);
-        assertThat(lessor.left(1)).isCompletedWithValue(Optional.of(Duration.ZERO));
+        advance(TTL);
+        assertThat(lessor.remaining(1)).isCompletedWithValue(Optional.of(Duration.ZERO));
 
-        consensus.land();
-        assertThat(lessor.left(1)).isCompletedWithValue(Optional.empty());
+        consensus.commit();
+        assertThat(lessor.remaining(1)).isCompletedWithValue(Optional.empty());
         assertThat(consensus.applied().state().v3().leases().byId()).isEmpty();
     }
 
     @Test
-    void renewalThatMeetsTheRevocationWaitsForItAndFindsNoLease() {
-        pass(TTL);
+    void renewalDuringRevocationWaitsAndFindsNoLease() {
+        advance(TTL);
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
         assertThat(renewal).isNotDone();
 
-        consensus.land();
+        consensus.commit();
         assertThat(renewal).isCompletedWithValue(Optional.empty());
     }
 
     @Test
     void revocationThatFailsIsProposedAgain() {
-        pass(TTL);
+        advance(TTL);
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
         consensus.fail();
         assertThat(renewal).isCompletedExceptionally();
 
         lessor.tick();
-        consensus.land();
+        consensus.commit();
         assertThat(lessor.renew(1)).isCompletedWithValue(Optional.empty());
     }
 
     @Test
-    void newLeaderAnswersOnceAllLeasesHaveBegunAnew() {
+    void newLeaderRespondsOnlyAfterRestartingTimers() {
         Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
         assertThat(next.renew(1)).isCompletedExceptionally();
         next.tick();
         assertThat(next.renew(1)).isCompletedExceptionally();
 
-        consensus.land();
+        consensus.commit();
         assertThat(next.renew(1)).isCompletedWithValue(Optional.of(TTL));
     }
 
     @Test
-    void whatAnEarlierLeaderHasProposedEndsNothingOfItsSuccessor() {
-        pass(TTL);
+    void ignoresExpiryProposedByEarlierLeader() {
+        advance(TTL);
         Waiting late = consensus.waiting.remove();
         Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
         next.tick();
-        consensus.land();
+        consensus.commit();
         assertThat(next.renew(1)).isCompletedWithValue(Optional.of(TTL));
 
-        late.land().run();
+        late.commit().run();
         assertThat(next.renew(1)).isCompletedWithValue(Optional.of(TTL));
     }
 
     @Test
     void memberThatDoesNotLeadProposesNothing() {
         consensus.member.loseLeader();
-        pass(TTL);
+        advance(TTL);
 
         assertThat(consensus.waiting).isEmpty();
     }
@@ -108,18 +108,18 @@ class LessorTest {
     @Test
     void newLeaderContinuesFromTheCheckpoint() {
         proposeCheckpoint();
-        consensus.land();
+        consensus.commit();
         lessor.checkpoint(SECOND);
         assertThat(consensus.waiting).isEmpty();
 
-        assertThat(successor().left(1)).isCompletedWithValue(Optional.of(SECOND));
+        assertThat(successor().remaining(1)).isCompletedWithValue(Optional.of(SECOND));
     }
 
     @Test
     void leaseThatIsRenewedWithinTheIntervalNeedsNoLogEntry() {
-        pass(SECOND);
+        advance(SECOND);
         assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
-        pass(SECOND.minusNanos(1));
+        advance(SECOND.minusNanos(1));
         lessor.checkpoint(SECOND);
 
         assertThat(consensus.waiting).isEmpty();
@@ -129,19 +129,19 @@ class LessorTest {
     void renewalClearsACheckpointThatIsInFlightBeforeItResponds() {
         proposeCheckpoint();
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
-        consensus.land();
+        consensus.commit();
         assertThat(renewal).isNotDone();
 
-        consensus.land();
+        consensus.commit();
         assertThat(renewal).isCompletedWithValue(Optional.of(TTL));
         assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
-        assertThat(successor().left(1)).isCompletedWithValue(Optional.of(TTL));
+        assertThat(successor().remaining(1)).isCompletedWithValue(Optional.of(TTL));
     }
 
     @Test
     void renewalClearsTheCheckpointOfAnEarlierLeaderAlsoDuringAnAlarm() {
         proposeCheckpoint();
-        consensus.land();
+        consensus.commit();
         Lessor next = successor();
         apply(new V3Request.Arm(new Alarm(1, Alarm.Kind.CORRUPT)));
         CompletableFuture<Optional<Duration>> failing = next.renew(1);
@@ -149,7 +149,7 @@ class LessorTest {
         assertThat(failing).isCompletedExceptionally();
 
         CompletableFuture<Optional<Duration>> renewal = next.renew(1);
-        consensus.land();
+        consensus.commit();
         assertThat(renewal).isCompletedWithValue(Optional.of(TTL));
         assertThat(checkpointSeconds()).isZero();
     }
@@ -160,19 +160,19 @@ class LessorTest {
         Waiting late = consensus.waiting.remove();
         assertThat(successor().renew(1)).isCompletedWithValue(Optional.of(TTL));
 
-        late.land().run();
+        late.commit().run();
         assertThat(checkpointSeconds()).isZero();
     }
 
     private void proposeCheckpoint() {
-        pass(SECOND);
+        advance(SECOND);
         lessor.checkpoint(SECOND);
     }
 
     private Lessor successor() {
         Lessor next = new Lessor(consensus, () -> Instant.EPOCH, () -> nanos);
         next.tick();
-        consensus.land();
+        consensus.commit();
         return next;
     }
 
@@ -183,23 +183,23 @@ class LessorTest {
     }
 
     private void apply(V3Request<?> request) {
-        var _ = consensus.member.propose(new Command.OfV3<>(request, Instant.EPOCH));
+        var _ = consensus.member.propose(new Command.V3Operation<>(request, Instant.EPOCH));
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         nanos += time.toNanos();
         lessor.tick();
     }
 
-    private record Waiting(Runnable land, Runnable fail) {}
+    private record Waiting(Runnable commit, Runnable fail) {}
 
     /** Holds each proposal until the test applies or fails it. */
-    private static final class Slow implements Consensus {
+    private static final class ManualConsensus implements Consensus {
         private static final Membership ONE =
-                Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+                Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
 
         private final InMemoryConsensus member =
-                new InMemoryConsensus(ONE.members().getFirst().id(), State.founding(ONE), new Deaf());
+                new InMemoryConsensus(ONE.members().getFirst().id(), State.initial(ONE), new NoOpListener());
         private final Queue<Waiting> waiting = new ArrayDeque<>();
 
         @Override
@@ -216,8 +216,8 @@ class LessorTest {
             return result;
         }
 
-        void land() {
-            waiting.remove().land().run();
+        void commit() {
+            waiting.remove().commit().run();
         }
 
         void fail() {
@@ -235,7 +235,7 @@ class LessorTest {
         }
     }
 
-    private static final class Deaf implements StateListener {
+    private static final class NoOpListener implements StateListener {
         @Override
         public void changed(Applied applied, Changes changes) {
             // These tests only read the state.

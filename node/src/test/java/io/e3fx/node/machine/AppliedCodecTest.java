@@ -42,19 +42,19 @@ class AppliedCodecTest {
     private final Applied small = new Applied(everyPart(), 300, 7);
 
     @Test
-    void everyPartComesBack() {
+    void roundTripsFullState() {
         assertThat(restore(snapshot(small))).isEqualTo(small);
     }
 
     @Test
-    void foundedStateComesBack() {
-        Applied founded = new Applied(State.founding(THREE), 0, 0);
+    void roundTripsInitialState() {
+        Applied initial = new Applied(State.initial(THREE), 0, 0);
 
-        assertThat(restore(snapshot(founded))).isEqualTo(founded);
+        assertThat(restore(snapshot(initial))).isEqualTo(initial);
     }
 
     @Test
-    void whatIsDueIsBuiltAnew() {
+    void rebuildsExpirations() {
         State restored = restore(snapshot(small)).state();
 
         assertThat(restored.v2().store().due())
@@ -64,9 +64,9 @@ class AppliedCodecTest {
     }
 
     @Test
-    void orderInWhichThingsCameDoesNotShow() {
-        State oneWay = State.founding(THREE);
-        State otherWay = State.founding(THREE);
+    void encodingIsIndependentOfInsertionOrder() {
+        State oneWay = State.initial(THREE);
+        State otherWay = State.initial(THREE);
         for (int i = 0; i < 3; i++) {
             oneWay = oneWay.apply(batchOf(i)).next();
             otherWay = otherWay.apply(batchOf(2 - i)).next();
@@ -81,8 +81,8 @@ class AppliedCodecTest {
     }
 
     @Test
-    void learnersAreKept() {
-        State state = State.founding(THREE)
+    void preservesLearners() {
+        State state = State.initial(THREE)
                 .apply(new Command.RaiseFormat(DataFormat.TWO, NOW))
                 .next()
                 .apply(new Command.AddLearner(new MemberId(-1), urls("h:9"), NOW))
@@ -91,14 +91,14 @@ class AppliedCodecTest {
     }
 
     @Test
-    void firstCheckpointRaisesTheFormatAndIsKept() {
-        State granted = State.founding(THREE)
+    void firstCheckpointRaisesFormatAndRoundTrips() {
+        State granted = State.initial(THREE)
                 .apply(new Command.RaiseFormat(DataFormat.TWO, NOW))
                 .next()
-                .apply(new Command.OfV3<>(new V3Request.LeaseGrant(7, 3600), NOW))
+                .apply(new Command.V3Operation<>(new V3Request.LeaseGrant(7, 3600), NOW))
                 .next();
         var checkpoint = new V3Leases.Checkpoint(new V3Leases.Run(7, 1), 60);
-        State state = granted.apply(new Command.OfV3<>(new V3Request.LeaseCheckpoint(List.of(checkpoint)), NOW))
+        State state = granted.apply(new Command.V3Operation<>(new V3Request.LeaseCheckpoint(List.of(checkpoint)), NOW))
                 .next();
 
         assertThat(snapshot(granted)[MAGIC_BYTES]).isEqualTo((byte) 2);
@@ -109,34 +109,34 @@ class AppliedCodecTest {
     }
 
     @Test
-    void everyDamagedByteIsRefused() {
+    void rejectsAnyCorruptByte() {
         byte[] whole = snapshot(small);
         for (int i = 0; i < whole.length; i++) {
-            byte[] damaged = whole.clone();
-            damaged[i] ^= (byte) (1 << i % Byte.SIZE);
-            assertRefused(damaged, "one bit of byte " + i);
-            damaged[i] = (byte) ~whole[i];
-            assertRefused(damaged, "all bits of byte " + i);
+            byte[] corrupt = whole.clone();
+            corrupt[i] ^= (byte) (1 << i % Byte.SIZE);
+            assertRejected(corrupt, "one bit of byte " + i);
+            corrupt[i] = (byte) ~whole[i];
+            assertRejected(corrupt, "all bits of byte " + i);
         }
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsEveryTruncation() {
         byte[] whole = snapshot(small);
         for (int length = 0; length < whole.length; length++) {
-            assertRefused(Arrays.copyOf(whole, length), length + " bytes");
+            assertRejected(Arrays.copyOf(whole, length), length + " bytes");
         }
     }
 
     @Test
-    void bytesBehindTheDigestAreRefused() {
+    void rejectsTrailingBytes() {
         byte[] whole = snapshot(small);
 
-        assertRefused(Arrays.copyOf(whole, whole.length + 1), "one byte more");
+        assertRejected(Arrays.copyOf(whole, whole.length + 1), "one byte more");
     }
 
     @Test
-    void otherVersionIsNamed() {
+    void reportsUnsupportedVersion() {
         byte[] other = snapshot(small);
         other[MAGIC_BYTES] = 4;
 
@@ -146,7 +146,7 @@ class AppliedCodecTest {
     }
 
     @Test
-    void otherFileIsNoSnapshot() {
+    void rejectsNonSnapshotFile() {
         byte[] other = new byte[1000];
 
         assertThatThrownBy(() -> restore(other))
@@ -155,17 +155,17 @@ class AppliedCodecTest {
     }
 
     @Test
-    void damagedDigestIsNamed() {
-        byte[] damaged = snapshot(small);
-        damaged[damaged.length - DIGEST_BYTES] ^= 1;
+    void reportsChecksumMismatch() {
+        byte[] corrupt = snapshot(small);
+        corrupt[corrupt.length - DIGEST_BYTES] ^= 1;
 
-        assertThatThrownBy(() -> restore(damaged))
+        assertThatThrownBy(() -> restore(corrupt))
                 .isInstanceOf(CorruptDataException.class)
                 .hasMessage("the snapshot's checksum does not match");
     }
 
     @Test
-    void diskThatCannotBeReadIsNoDamage() {
+    void doesNotReportIoErrorAsCorruption() {
         byte[] whole = snapshot(small);
         InputStream failing = new InputStream() {
             private int position;
@@ -211,7 +211,7 @@ class AppliedCodecTest {
     }
 
     @Test
-    void sourceMayGiveOneByteAtATime() throws IOException {
+    void handlesSingleByteReads() throws IOException {
         InputStream slow = new ByteArrayInputStream(snapshot(small)) {
             @Override
             public int read(byte[] target, int offset, int length) {
@@ -223,11 +223,11 @@ class AppliedCodecTest {
     }
 
     @Test
-    void keyOfThousandsOfNamesNeedsNoDeepStack() throws Exception {
+    void handlesDeepKeysWithoutStackOverflow() throws Exception {
         KeyPath deep = KeyPath.of("/d".repeat(3000));
-        Command<?> write = new Command.OfKey(new KeyCommand.Set(deep, value("1"), Expiry.after(5, NOW)), NOW);
+        Command<?> write = new Command.V2Write(new KeyCommand.Set(deep, value("1"), Expiry.after(5, NOW)), NOW);
         FutureTask<State> work = new FutureTask<>(() ->
-                restore(snapshot(State.founding(THREE).apply(write).next())).state());
+                restore(snapshot(State.initial(THREE).apply(write).next())).state());
         new Thread(null, work, "small stack", 192 * 1024).start();
 
         State restored = work.get();
@@ -239,17 +239,17 @@ class AppliedCodecTest {
     private static State everyPart() {
         KeyPath directory = KeyPath.of("/d");
         List<Command<?>> commands = List.of(
-                new Command.OfKey(new KeyCommand.Set(directory, new Content.Folder(), Expiry.after(9, NOW)), NOW),
-                new Command.OfKey(new KeyCommand.Set(KeyPath.of("/d/b"), value("1"), Expiry.after(5, NOW)), NOW),
+                new Command.V2Write(new KeyCommand.Set(directory, new Content.Folder(), Expiry.after(9, NOW)), NOW),
+                new Command.V2Write(new KeyCommand.Set(KeyPath.of("/d/b"), value("1"), Expiry.after(5, NOW)), NOW),
                 set("/d/_h/c", ""),
                 set("/x", "2"),
-                new Command.OfKey(
+                new Command.V2Write(
                         new KeyCommand.Update(KeyPath.of("/d/b"), new Content.Same(), Expiry.after(5, NOW)), NOW),
-                new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW),
+                new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW),
                 new Command.Publish(member(THREE, 0), "m", urls("h:1", "h:2"), DATA, 1 << 20, NOW),
                 new Command.ChangeAuth(AuthSamples.everyKindOfChange().getFirst(), NOW),
                 new Command.DecideClusterVersion("3.4.0", NOW));
-        State state = State.founding(THREE)
+        State state = State.initial(THREE)
                 .apply(new Batch(new Origin(member(THREE, 1), 2), 3, commands))
                 .next();
         return withMembership(state, removing(state.membership(), new MemberId(-1), new MemberId(7)));
@@ -275,7 +275,7 @@ class AppliedCodecTest {
                 state.v3Auth());
     }
 
-    private static void assertRefused(byte[] bytes, String what) {
+    private static void assertRejected(byte[] bytes, String what) {
         assertThatThrownBy(() -> restore(bytes)).as(what).isInstanceOf(CorruptDataException.class);
     }
 }

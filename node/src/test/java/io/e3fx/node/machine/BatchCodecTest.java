@@ -56,17 +56,17 @@ class BatchCodecTest {
 
     @ParameterizedTest
     @MethodSource("io.e3fx.node.machine.Samples#everyKindOfCommand")
-    void everyCommandComesBackAsItWent(Command<?> command) {
-        assertComesBack(new Batch(ORIGIN, 9, List.of(command)));
+    void roundTripsEveryCommand(Command<?> command) {
+        assertRoundTrips(new Batch(ORIGIN, 9, List.of(command)));
     }
 
     @Test
     void commandsKeepTheirOrder() {
-        assertComesBack(new Batch(ORIGIN, Long.MAX_VALUE, everyKindOfCommand()));
+        assertRoundTrips(new Batch(ORIGIN, Long.MAX_VALUE, everyKindOfCommand()));
     }
 
     @Test
-    void anyBytesAreKept() {
+    void preservesArbitraryBytes() {
         byte[] all = new byte[256];
         for (int i = 0; i < all.length; i++) {
             all[i] = (byte) i;
@@ -74,21 +74,21 @@ class BatchCodecTest {
         Bytes value = Bytes.copyOf(all, 0, all.length);
         KeyPath key = KeyPath.parse(all);
 
-        assertComesBack(new Batch(
+        assertRoundTrips(new Batch(
                 ORIGIN,
                 1,
-                List.of(new Command.OfKey(
+                List.of(new Command.V2Write(
                         new KeyCommand.Set(key, new Content.Value(value), Expiry.NEVER), Samples.NOW))));
     }
 
     @Test
-    void keyOfManyNamesAndLongValueAreFine() {
-        assertComesBack(new Batch(ORIGIN, 1, List.of(set("/d".repeat(5000), "v".repeat(1 << 20)))));
+    void roundTripsDeepKeyAndLargeValue() {
+        assertRoundTrips(new Batch(ORIGIN, 1, List.of(set("/d".repeat(5000), "v".repeat(1 << 20)))));
     }
 
     /** The log of an older release must stay readable: no change of the code may change these bytes. */
     @Test
-    void formIsSettled() {
+    void encodingIsStable() {
         byte[] settled = HexFormat.of().parseHex(ALL_COMMANDS.replace("\n", ""));
 
         assertThat(BatchCodec.encode(allCommands())).containsExactly(settled);
@@ -108,7 +108,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void whatTheFirstReleaseKnowsIsWrittenForIt() {
+    void writesFormatOneWherePossible() {
         Command<?> old = new Command.Expire(Instant.EPOCH);
         Command<?> raising = new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH);
         Origin origin = new Origin(new MemberId(1), 1);
@@ -124,11 +124,11 @@ class BatchCodecTest {
     }
 
     @Test
-    void limitOfLearnersAndCheckpointsHaveFormatThree() {
+    void learnerLimitAndCheckpointsUseFormatThree() {
         var checkpoint = new V3Leases.Checkpoint(new V3Leases.Run(-7, 2), 60);
         for (Command<?> command : List.<Command<?>>of(
                 new Command.AddLearner(new MemberId(-1), List.of(new MemberUrl("http://h:1")), 2, Instant.EPOCH),
-                new Command.OfV3<>(new V3Request.LeaseCheckpoint(List.of(checkpoint)), Instant.EPOCH))) {
+                new Command.V3Operation<>(new V3Request.LeaseCheckpoint(List.of(checkpoint)), Instant.EPOCH))) {
             Batch batch = new Batch(new Origin(new MemberId(1), 1), 1, List.of(command));
 
             assertThat(BatchCodec.encode(batch)[0]).isEqualTo((byte) 3);
@@ -137,7 +137,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void moreBytesThanExpectedAreCorrupt() {
+    void rejectsTrailingBytes() {
         byte[] whole = BatchCodec.encode(allCommands());
 
         assertCorrupt(Arrays.copyOf(whole, whole.length + 1), "unexpected trailing data");
@@ -145,7 +145,7 @@ class BatchCodecTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 255})
-    void otherVersionIsCorrupt(int version) {
+    void rejectsUnsupportedVersion(int version) {
         byte[] bytes = BatchCodec.encode(allCommands());
         bytes[0] = (byte) version;
 
@@ -174,7 +174,7 @@ class BatchCodecTest {
         "01 01 01 01 01 08 ff ff ff ff ff ff ff ff ff 01 00, invalid timestamp",
         "01 01 01 01 01 08 fe ff ff ff ff ff ff ff ff 01 ff ff ff ff ff ff ff ff 7f, invalid timestamp",
     })
-    void whatCannotBeIsCorrupt(String hex, String message) {
+    void rejectsInvalidContent(String hex, String message) {
         assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), message);
     }
 
@@ -188,27 +188,27 @@ class BatchCodecTest {
                 "01 01 01 01 01 01 00 00 00 01 ff ff ff ff 07 61",
                 "01 01 01 01 01 09 00 00 01 00 ff ff ff ff 07",
             })
-    void hugeLengthIsCorruptAndTakesNoMemory(String hex) {
+    void rejectsHugeLengthWithoutAllocating(String hex) {
         assertCorrupt(HexFormat.ofDelimiter(" ").parseHex(hex), "invalid batch");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void damagedBytesAreCorruptOrAnotherBatchButNothingElse(long seed) {
+    void mutatedBytesDecodeOrReportCorruption(long seed) {
         Random random = new Random(seed);
         byte[] whole = BatchCodec.encode(allCommands());
         for (int round = 0; round < 1000; round++) {
-            byte[] damaged = whole.clone();
+            byte[] corrupt = whole.clone();
             for (int i = 1 + random.nextInt(3); i > 0; i--) {
-                damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
+                corrupt[random.nextInt(corrupt.length)] = (byte) random.nextInt(256);
             }
-            assertReadableOrCorrupt(damaged, "seed " + seed + ", round " + round);
+            assertReadableOrCorrupt(corrupt, "seed " + seed + ", round " + round);
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void randomBytesAreCorruptOrAnotherBatchButNothingElse(long seed) {
+    void randomBytesDecodeOrReportCorruption(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 1000; round++) {
             byte[] bytes = new byte[random.nextInt(40)];
@@ -239,7 +239,7 @@ class BatchCodecTest {
                 .hasMessage(message);
     }
 
-    private static void assertComesBack(Batch batch) {
+    private static void assertRoundTrips(Batch batch) {
         assertThat(BatchCodec.decode(BatchCodec.encode(batch))).isEqualTo(batch);
     }
 

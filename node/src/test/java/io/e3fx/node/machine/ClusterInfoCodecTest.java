@@ -5,7 +5,7 @@ import static io.e3fx.node.machine.Samples.urls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
 import java.util.Arrays;
@@ -16,67 +16,67 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ClusterInfoCodecTest {
-    private static final Founders FOUNDERS =
-            new Founders("t\u00f6ken", new TreeMap<>(Map.of("a", urls("a:1", "a:2"), "\u00e9", urls("[::1]:3"))));
+    private static final InitialMembers INITIAL_MEMBERS =
+            new InitialMembers("t\u00f6ken", new TreeMap<>(Map.of("a", urls("a:1", "a:2"), "\u00e9", urls("[::1]:3"))));
 
     @Test
-    void whatIsWrittenIsRead() {
+    void roundTrips() {
         ClusterInfo known = sample();
         assertThat(ClusterInfoCodec.decode(ClusterInfoCodec.encode(known))).isEqualTo(known);
     }
 
     @Test
-    void everyTruncationAndEveryByteMoreIsRefused() {
+    void rejectsTruncatedOrTrailingBytes() {
         byte[] whole = ClusterInfoCodec.encode(sample());
         for (int length = 0; length < whole.length; length++) {
-            assertRefused(Arrays.copyOf(whole, length));
+            assertRejected(Arrays.copyOf(whole, length));
         }
-        assertRefused(Arrays.copyOf(whole, whole.length + 1));
+        assertRejected(Arrays.copyOf(whole, whole.length + 1));
     }
 
     /** Version 2 added the last field, which is a zero count here. */
     @Test
-    void theFormBeforeMeetingsIsRead() {
+    void readsVersionOne() {
         ClusterInfo sample = sample();
-        ClusterInfo nobodyMet =
-                new ClusterInfo(sample.founders(), sample.membership(), sample.raftIndex(), sample.voters(), Map.of());
-        byte[] bytes = ClusterInfoCodec.encode(nobodyMet);
+        ClusterInfo withoutDataIds =
+                new ClusterInfo(sample.initialMembers(), sample.membership(), sample.raftIndex(), sample.voters(), Map.of());
+        byte[] bytes = ClusterInfoCodec.encode(withoutDataIds);
         byte[] before = Arrays.copyOf(bytes, bytes.length - 1);
         before[0] = 1;
-        assertThat(ClusterInfoCodec.decode(before)).isEqualTo(nobodyMet);
+        assertThat(ClusterInfoCodec.decode(before)).isEqualTo(withoutDataIds);
     }
 
     @Test
-    void learnersAreKept() {
+    void preservesLearners() {
         ClusterInfo known = sample();
         Command<?> adding = new Command.AddLearner(new MemberId(5), urls("h:2"), Samples.NOW);
         Membership with =
-                State.founding(known.membership()).apply(adding).next().membership();
-        ClusterInfo learning = new ClusterInfo(known.founders(), with, known.raftIndex(), known.voters(), known.met());
+                State.initial(known.membership()).apply(adding).next().membership();
+        ClusterInfo learning = new ClusterInfo(known.initialMembers(), with, known.raftIndex(), known.voters(), known.seenDataIds());
         assertThat(ClusterInfoCodec.decode(ClusterInfoCodec.encode(learning))).isEqualTo(learning);
     }
 
     @Test
-    void anotherVersionIsRefused() {
+    void rejectsUnsupportedVersion() {
         byte[] other = ClusterInfoCodec.encode(sample());
         other[0]++;
-        assertRefused(other);
+        assertRejected(other);
     }
 
     private static ClusterInfo sample() {
         MemberId added = new MemberId(-4);
-        Membership membership = FOUNDERS.membership();
+        Membership membership = INITIAL_MEMBERS.membership();
         MemberId first = membership.members().getFirst().id();
         for (Command<?> command : List.of(
                 new Command.AddMember(added, urls("h:1"), Samples.NOW),
                 new Command.AdmitMember(added, DATA, Samples.NOW),
                 new Command.RemoveMember(first, Samples.NOW))) {
-            membership = State.founding(membership).apply(command).next().membership();
+            membership = State.initial(membership).apply(command).next().membership();
         }
-        return new ClusterInfo(FOUNDERS, membership, 77, Set.of(added, first), Map.of(first, DATA));
+        return new ClusterInfo(INITIAL_MEMBERS, membership, 77, Set.of(added, first), Map.of(first, DATA));
     }
 
-    private static void assertRefused(byte[] bytes) {
+    private static void assertRejected(byte[] bytes) {
         assertThatThrownBy(() -> ClusterInfoCodec.decode(bytes)).isInstanceOf(CorruptDataException.class);
     }
 }

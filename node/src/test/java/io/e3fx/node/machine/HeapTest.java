@@ -18,8 +18,8 @@ class HeapTest {
 
     @Test
     void largerHeapsGiveKeysALargerShare() {
-        assertThat(new Heap(2048 * MIB).roomForKeys() / MIB).isEqualTo(761);
-        assertThat(heap.roomForKeys()).isEqualTo(96 * MIB);
+        assertThat(new Heap(2048 * MIB).keyCapacityBytes() / MIB).isEqualTo(761);
+        assertThat(heap.keyCapacityBytes()).isEqualTo(96 * MIB);
     }
 
     @Test
@@ -33,31 +33,31 @@ class HeapTest {
     }
 
     @Test
-    void keysOfTwiceTheRoomAreHeldAndOneByteMoreEndsTheMemberWithTheWayOut() {
+    void rejectsKeysAboveTwiceCapacityAndSuggestsRemedy() {
         assertThatCode(() -> heap.checkFor(192 * MIB)).doesNotThrowAnyException();
         assertThatThrownBy(() -> heap.checkFor(192 * MIB + 1))
-                .isInstanceOf(NoRoomException.class)
+                .isInstanceOf(InsufficientHeapException.class)
                 .hasMessage("the cluster's keys use 193 MiB, too much for a heap of 384 MiB: start this member"
                         + " with -Xmx769m or more, or a local cluster with 'e3fx up --memory 769m'");
     }
 
     @Test
-    void heapWithoutRoomForTheProgramIsRefused() {
+    void rejectsTooSmallHeap() {
         assertThatCode(() -> new Heap(48 * MIB).checkForStart()).doesNotThrowAnyException();
         assertThatThrownBy(() -> new Heap(48 * MIB - 1).checkForStart())
-                .isInstanceOf(NoRoomException.class)
+                .isInstanceOf(InsufficientHeapException.class)
                 .hasMessage("a heap of 48 MiB is too small for a member: start it with -Xmx64m or more");
     }
 
     @Test
-    void snapshotWithTooManyKeysIsRefusedBeforeTheyAreRead() {
-        State state = State.founding(THREE).apply(set("/a", "v".repeat(1000))).next();
+    void rejectsOversizedSnapshotBeforeReadingKeys() {
+        State state = State.initial(THREE).apply(set("/a", "v".repeat(1000))).next();
         byte[] snapshot = snapshot(state);
         long needed = 2 * state.v2().store().bytes() + 4;
         // Corrupting a byte after the size field shows which check runs first.
         snapshot[snapshot.length - 1] ^= 1;
 
-        assertThatThrownBy(() -> read(snapshot, needed - 8)).isInstanceOf(NoRoomException.class);
+        assertThatThrownBy(() -> read(snapshot, needed - 8)).isInstanceOf(InsufficientHeapException.class);
         assertThatThrownBy(() -> read(snapshot, needed)).isInstanceOf(CorruptDataException.class);
     }
 

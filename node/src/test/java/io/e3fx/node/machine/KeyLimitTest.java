@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.v2.Auth;
 import io.e3fx.node.v2.AuthOutcome;
-import io.e3fx.node.v2.AuthRefusal;
+import io.e3fx.node.v2.AuthRejection;
 import io.e3fx.node.v2.Deletion;
 import io.e3fx.node.v2.EventHistory;
 import io.e3fx.node.v2.Expiry;
@@ -38,18 +38,18 @@ class KeyLimitTest {
     private static final String VALUE = "v".repeat(100);
 
     @Test
-    void writeThatFillsTheLastByteIsDoneAndOneMoreByteIsRefused() {
-        State state = with(EMPTY_BYTES + ENTRY, State.founding(THREE));
+    void acceptsWriteAtLimitAndRejectsOneByteMore() {
+        State state = with(EMPTY_BYTES + ENTRY, State.initial(THREE));
 
         assertThat(state.apply(set("/a", VALUE)).outcome()).isInstanceOf(KeyOutcome.Done.class);
-        assertThat(refusal(state, set("/a", VALUE + "v")).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
+        assertThat(rejection(state, set("/a", VALUE + "v")).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
     }
 
     @Test
-    void refusalSaysWhatIsFullAndWhatToDo() {
-        State state = with(EMPTY_BYTES, State.founding(THREE));
+    void errorNamesLimitAndRemedy() {
+        State state = with(EMPTY_BYTES, State.initial(THREE));
 
-        StoreError error = refusal(state, set("/a", VALUE));
+        StoreError error = rejection(state, set("/a", VALUE));
 
         assertThat(error.code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
         assertThat(error.etcdIndex()).isZero();
@@ -61,18 +61,18 @@ class KeyLimitTest {
 
     @Test
     void smallestMemberSetsTheLimitForAll() {
-        State state = with(1 << 20, State.founding(THREE));
+        State state = with(1 << 20, State.initial(THREE));
         assertThat(state.apply(set("/a", VALUE)).outcome()).isInstanceOf(KeyOutcome.Done.class);
 
         State smaller = state.apply(publish(1, EMPTY_BYTES)).next();
 
-        assertThat(refusal(smaller, set("/a", VALUE)).cause().toString()).contains("member m1");
+        assertThat(rejection(smaller, set("/a", VALUE)).cause().toString()).contains("member m1");
     }
 
     @Test
     void memberThatStartsWithMoreMemoryRaisesTheLimit() {
-        State full = with(EMPTY_BYTES, State.founding(THREE));
-        refusal(full, set("/a", VALUE));
+        State full = with(EMPTY_BYTES, State.initial(THREE));
+        rejection(full, set("/a", VALUE));
 
         State larger = full.apply(publish(0, 1 << 20)).next();
 
@@ -80,12 +80,12 @@ class KeyLimitTest {
     }
 
     @Test
-    void beforeAnyMemberHasToldThereIsRoomForSixteenMebibytes() {
-        State state = State.founding(THREE);
-        int most = (16 << 20) - (int) (EMPTY_BYTES + NODE + 1);
+    void defaultsToSixteenMebibytesUntilCapacityIsPublished() {
+        State state = State.initial(THREE);
+        int max = (16 << 20) - (int) (EMPTY_BYTES + NODE + 1);
 
-        assertThat(state.apply(set("/a", "v".repeat(most))).outcome()).isInstanceOf(KeyOutcome.Done.class);
-        assertThat(refusal(state, set("/a", "v".repeat(most + 1))).cause().toString())
+        assertThat(state.apply(set("/a", "v".repeat(max))).outcome()).isInstanceOf(KeyOutcome.Done.class);
+        assertThat(rejection(state, set("/a", "v".repeat(max + 1))).cause().toString())
                 .contains("the heap of a member limits them to 16777216");
     }
 
@@ -94,7 +94,7 @@ class KeyLimitTest {
         State full = full();
 
         State shorter = done(full, set("/a", "v"));
-        State deleted = done(full, new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/a"), Deletion.FILE), NOW));
+        State deleted = done(full, new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/a"), Deletion.FILE), NOW));
         State same = done(full, set("/a", VALUE.replace('v', 'w')));
 
         assertThat(shorter.v2().store().bytes()).isLessThan(full.v2().store().bytes());
@@ -106,21 +106,21 @@ class KeyLimitTest {
     }
 
     @Test
-    void keysThatTakeMoreThanTheLimitMayShrinkInSteps() {
+    void oversizedKeyspaceCanShrinkInSteps() {
         State over = full().apply(publish(1, 1)).next();
 
         State shorter = done(over, set("/a", VALUE.substring(1)));
 
-        assertThat(refusal(shorter, set("/a", VALUE)).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
+        assertThat(rejection(shorter, set("/a", VALUE)).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
     }
 
     @Test
     void fullKeyspaceStillExpires() {
         Expiry soon = Expiry.after(1, NOW);
-        Command<?> expiring = new Command.OfKey(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), soon), NOW);
-        State full = done(with(1 << 20, State.founding(THREE)), expiring);
+        Command<?> expiring = new Command.V2Write(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), soon), NOW);
+        State full = done(with(1 << 20, State.initial(THREE)), expiring);
         full = with(full.v2().store().bytes(), full);
-        refusal(full, set("/b", ""));
+        rejection(full, set("/b", ""));
 
         State expired = full.apply(new Command.Expire(NOW.plusSeconds(1))).next();
 
@@ -128,7 +128,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void fullKeyspaceStillTakesChangesOfTheCluster() {
+    void fullKeyspaceStillAcceptsClusterChanges() {
         State full = full();
 
         State next = full.apply(publish(2, EMPTY_BYTES + ENTRY)).next();
@@ -140,25 +140,25 @@ class KeyLimitTest {
     }
 
     @Test
-    void expirationThatNoLongerFitsIsRefused() {
+    void rejectsTtlThatWouldExceedLimit() {
         Command<?> expiring =
-                new Command.OfKey(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), Expiry.after(5, NOW)), NOW);
+                new Command.V2Write(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), Expiry.after(5, NOW)), NOW);
 
-        assertThat(refusal(full(), expiring).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
+        assertThat(rejection(full(), expiring).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
     }
 
     @Test
-    void restoredStateRefusesTheSame() {
+    void restoredStateEnforcesSameLimit() {
         State full = full();
         State restored = restore(snapshot(full)).state();
 
-        assertThat(refusal(restored, set("/b", ""))).isEqualTo(refusal(full, set("/b", "")));
+        assertThat(rejection(restored, set("/b", ""))).isEqualTo(rejection(full, set("/b", "")));
         assertThat(snapshot(done(restored, set("/a", "v")))).containsExactly(snapshot(done(full, set("/a", "v"))));
     }
 
     @Test
     void historyMayTakeAnEighthOfTheLimit() {
-        State state = with(80_000, State.founding(THREE));
+        State state = with(80_000, State.initial(THREE));
         for (int i = 0; i < 100; i++) {
             state = done(state, set("/a", VALUE));
         }
@@ -172,36 +172,36 @@ class KeyLimitTest {
 
     @Test
     void historyNeverTakesMoreThanSixtyFourMebibytes() {
-        KeyLimit limit = KeyLimit.of(with(Long.MAX_VALUE, State.founding(THREE)).membership());
+        KeyLimit limit = KeyLimit.of(with(Long.MAX_VALUE, State.initial(THREE)).membership());
 
         assertThat(limit.historyBytes()).isEqualTo(64 << 20);
     }
 
     @Test
-    void usersTakeRoomFromTheKeysAndTheOtherWayRound() {
+    void usersAndKeysShareCapacity() {
         V2AuthChange user = new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
         long userBytes = 224 + 48 + 2;
-        State room = with(EMPTY_BYTES + ENTRY + userBytes, State.founding(THREE));
+        State withSpace = with(EMPTY_BYTES + ENTRY + userBytes, State.initial(THREE));
 
-        State withUser = room.apply(new Command.ChangeAuth(user, NOW)).next();
+        State withUser = withSpace.apply(new Command.ChangeAuth(user, NOW)).next();
         State withBoth = done(withUser, set("/a", VALUE));
         assertThat(withBoth.v2().auth().bytes()).isEqualTo(userBytes);
-        assertThat(refusal(withBoth, set("/a", VALUE + "v")).cause().toString())
+        assertThat(rejection(withBoth, set("/a", VALUE + "v")).cause().toString())
                 .contains("the keys would use 712 bytes");
 
-        State.Transition<?> refused =
-                with(EMPTY_BYTES + ENTRY, done(room, set("/a", VALUE))).apply(new Command.ChangeAuth(user, NOW));
-        assertThat(refused.outcome())
-                .isEqualTo(new AuthOutcome.Refused(new AuthRefusal.NoRoom(
+        State.Transition<?> rejected =
+                with(EMPTY_BYTES + ENTRY, done(withSpace, set("/a", VALUE))).apply(new Command.ChangeAuth(user, NOW));
+        assertThat(rejected.outcome())
+                .isEqualTo(new AuthOutcome.Rejected(new AuthRejection.NoSpace(
                         "etcdserver: no space: keys, users and roles would use 711 bytes, but the heap of"
                                 + " member m0 limits them to 437: delete keys, or give the members more heap (e3fx up"
                                 + " --memory, or -Xmx)")));
-        assertThat(refused.next().v2().auth()).isEqualTo(Auth.UNTOUCHED);
+        assertThat(rejected.next().v2().auth()).isEqualTo(Auth.UNTOUCHED);
     }
 
     @Test
-    void fullKeyspaceStillLosesUsersAndChangesPasswords() {
-        State state = with(1 << 20, State.founding(THREE));
+    void fullKeyspaceStillAllowsUserDeletionAndPasswordChange() {
+        State state = with(1 << 20, State.initial(THREE));
         state = put(state, "u", 1);
         State full = with(1, state);
 
@@ -219,7 +219,7 @@ class KeyLimitTest {
 
     /** Returns a state with a single one-letter key and no space for another. */
     private static State full() {
-        return done(with(EMPTY_BYTES + ENTRY, State.founding(THREE)), set("/a", VALUE));
+        return done(with(EMPTY_BYTES + ENTRY, State.initial(THREE)), set("/a", VALUE));
     }
 
     private static State with(long capacityBytes, State state) {
@@ -236,13 +236,13 @@ class KeyLimitTest {
         return transition.next();
     }
 
-    private static StoreError refusal(State state, Command<?> command) {
+    private static StoreError rejection(State state, Command<?> command) {
         State.Transition<?> transition = state.apply(command);
         assertThat(transition.next().v2().store()).isEqualTo(state.v2().store());
         assertThat(transition.next().v2().counts().failed(Action.SET))
                 .isEqualTo(state.v2().counts().failed(Action.SET) + 1);
         assertThat(transition.applied()).isEmpty();
-        assertThat(transition.outcome()).isInstanceOf(KeyOutcome.Refused.class);
-        return ((KeyOutcome.Refused) transition.outcome()).error();
+        assertThat(transition.outcome()).isInstanceOf(KeyOutcome.Rejected.class);
+        return ((KeyOutcome.Rejected) transition.outcome()).error();
     }
 }

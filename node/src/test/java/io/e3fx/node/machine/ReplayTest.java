@@ -23,11 +23,11 @@ class ReplayTest {
     @ValueSource(longs = {1, 2, 3})
     void replayOfTheLogGivesTheSameBytes(long seed) {
         List<Batch> log = Samples.randomBatches(new Random(seed), BATCHES);
-        State live = State.founding(THREE);
+        State live = State.initial(THREE);
         for (Batch batch : log) {
             live = live.apply(batch).next();
         }
-        State replayed = State.founding(THREE);
+        State replayed = State.initial(THREE);
         for (Batch batch : log) {
             replayed =
                     replayed.apply(BatchCodec.decode(BatchCodec.encode(batch))).next();
@@ -40,8 +40,8 @@ class ReplayTest {
 
     @ParameterizedTest
     @ValueSource(longs = {4, 5})
-    void restoredEverywhereItGoesOnAlike(long seed) {
-        State live = State.founding(THREE);
+    void restoringAtAnyPointGivesSameState(long seed) {
+        State live = State.initial(THREE);
         State restored = live;
         for (Batch batch : Samples.randomBatches(new Random(seed), BATCHES)) {
             byte[] before = snapshot(restored);
@@ -57,9 +57,9 @@ class ReplayTest {
 
     @ParameterizedTest
     @ValueSource(longs = {6, 7})
-    void batchesThatComeTwiceChangeNothing(long seed) {
+    void duplicateBatchesChangeNothing(long seed) {
         Random random = new Random(seed);
-        State once = State.founding(THREE);
+        State once = State.initial(THREE);
         State often = once;
         List<Batch> earlier = new ArrayList<>();
         for (Batch batch : Samples.randomBatches(random, BATCHES)) {
@@ -75,9 +75,9 @@ class ReplayTest {
     /** Long enough to truncate the event history and to reach the key limit. */
     @ParameterizedTest
     @ValueSource(longs = 8)
-    void longHistoryIsCutAlike(long seed) {
+    void truncatesLongHistoryDeterministically(long seed) {
         List<Batch> log = Samples.randomBatches(new Random(seed), 1500);
-        State live = State.founding(THREE);
+        State live = State.initial(THREE);
         State restored = live;
         long noSpace = 0;
         for (int i = 0; i < log.size(); i++) {
@@ -100,6 +100,6 @@ class ReplayTest {
     }
 
     private static boolean isForLackOfSpace(Object outcome) {
-        return outcome instanceof KeyOutcome.Refused(StoreError error) && error.code() == V2ErrorCode.RAFT_INTERNAL;
+        return outcome instanceof KeyOutcome.Rejected(StoreError error) && error.code() == V2ErrorCode.RAFT_INTERNAL;
     }
 }

@@ -28,8 +28,8 @@ final class Samples {
     static final Heap HEAP = new Heap(1 << 30);
     static final DataId DATA = new DataId(-7);
 
-    static final Membership ONE = Membership.founding(Map.of("etcd1", urls("etcd1:2380")), "t");
-    static final Membership THREE = Membership.founding(
+    static final Membership ONE = Membership.initial(Map.of("etcd1", urls("etcd1:2380")), "t");
+    static final Membership THREE = Membership.initial(
             Map.of("etcd1", urls("etcd1:2380"), "etcd2", urls("etcd2:2380"), "etcd3", urls("etcd3:2380")),
             "etcd-cluster");
 
@@ -50,8 +50,8 @@ final class Samples {
         return membership.members().get(position).id();
     }
 
-    static Command.OfKey set(String key, String value) {
-        return new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), value(value), Expiry.NEVER), NOW);
+    static Command.V2Write set(String key, String value) {
+        return new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), value(value), Expiry.NEVER), NOW);
     }
 
     static Content.Value value(String text) {
@@ -66,17 +66,17 @@ final class Samples {
         V2Condition index = new V2Condition(Optional.empty(), -1);
         Instant longAgo = Instant.ofEpochSecond(-5, 999_999_999);
         return List.of(
-                new Command.OfKey(new KeyCommand.Set(key, value("1"), expiry), NOW),
-                new Command.OfKey(new KeyCommand.Set(KeyPath.ROOT, new Content.Folder(), Expiry.NEVER), longAgo),
-                new Command.OfKey(new KeyCommand.Create(key, new Content.Same(), expiry), NOW),
-                new Command.OfKey(new KeyCommand.CreateInOrder(key, value(""), Expiry.NEVER), NOW),
-                new Command.OfKey(new KeyCommand.Update(key, new Content.Same(), expiry), NOW),
-                new Command.OfKey(new KeyCommand.CompareAndSwap(key, both, value("2"), Expiry.NEVER), NOW),
-                new Command.OfKey(new KeyCommand.CompareAndSwap(key, index, new Content.Same(), expiry), NOW),
-                new Command.OfKey(new KeyCommand.Delete(key, Deletion.FILE), NOW),
-                new Command.OfKey(new KeyCommand.Delete(key, Deletion.EMPTY_DIRECTORY), NOW),
-                new Command.OfKey(new KeyCommand.Delete(key, Deletion.RECURSIVE), NOW),
-                new Command.OfKey(new KeyCommand.CompareAndDelete(key, both), NOW),
+                new Command.V2Write(new KeyCommand.Set(key, value("1"), expiry), NOW),
+                new Command.V2Write(new KeyCommand.Set(KeyPath.ROOT, new Content.Folder(), Expiry.NEVER), longAgo),
+                new Command.V2Write(new KeyCommand.Create(key, new Content.Same(), expiry), NOW),
+                new Command.V2Write(new KeyCommand.CreateInOrder(key, value(""), Expiry.NEVER), NOW),
+                new Command.V2Write(new KeyCommand.Update(key, new Content.Same(), expiry), NOW),
+                new Command.V2Write(new KeyCommand.CompareAndSwap(key, both, value("2"), Expiry.NEVER), NOW),
+                new Command.V2Write(new KeyCommand.CompareAndSwap(key, index, new Content.Same(), expiry), NOW),
+                new Command.V2Write(new KeyCommand.Delete(key, Deletion.FILE), NOW),
+                new Command.V2Write(new KeyCommand.Delete(key, Deletion.EMPTY_DIRECTORY), NOW),
+                new Command.V2Write(new KeyCommand.Delete(key, Deletion.RECURSIVE), NOW),
+                new Command.V2Write(new KeyCommand.CompareAndDelete(key, both), NOW),
                 new Command.Expire(NOW),
                 new Command.Publish(new MemberId(-1), "\u00e9", urls("h:1", "h:2"), DATA, Long.MAX_VALUE, NOW),
                 new Command.Publish(new MemberId(1), "", List.of(), DATA, 0, NOW),
@@ -85,7 +85,7 @@ final class Samples {
                 new Command.RemoveMember(new MemberId(-1), NOW),
                 new Command.AdmitMember(new MemberId(-1), DATA, NOW),
                 new Command.DecideClusterVersion("3.4.0", NOW),
-                new Command.OfKey(new KeyCommand.Set(key, new Content.FolderInPlace(), expiry), NOW),
+                new Command.V2Write(new KeyCommand.Set(key, new Content.FolderInPlace(), expiry), NOW),
                 new Command.Barrier(NOW));
     }
 
@@ -109,17 +109,17 @@ final class Samples {
     private static Command<?> randomCommand(Random random, Instant now) {
         KeyPath key = randomKey(random);
         Expiry expiry = random.nextInt(3) == 0 ? Expiry.after(random.nextInt(60), now) : Expiry.NEVER;
-        Content.OfFile file = random.nextInt(5) == 0 ? new Content.Same() : value("v".repeat(random.nextInt(4)));
+        Content.FileContent file = random.nextInt(5) == 0 ? new Content.Same() : value("v".repeat(random.nextInt(4)));
         Content content = random.nextInt(5) == 0 ? new Content.Folder() : file;
         V2Condition condition = new V2Condition(Optional.of(Bytes.of("v")), random.nextInt(2));
         return switch (random.nextInt(16)) {
-            case 0, 1, 2, 3, 4 -> new Command.OfKey(new KeyCommand.Set(key, content, expiry), now);
-            case 5 -> new Command.OfKey(new KeyCommand.Create(key, content, expiry), now);
-            case 6 -> new Command.OfKey(new KeyCommand.CreateInOrder(key, content, expiry), now);
-            case 7, 8 -> new Command.OfKey(new KeyCommand.Update(key, file, expiry), now);
-            case 9 -> new Command.OfKey(new KeyCommand.CompareAndSwap(key, condition, file, expiry), now);
-            case 10 -> new Command.OfKey(new KeyCommand.Delete(key, Deletion.values()[random.nextInt(3)]), now);
-            case 11 -> new Command.OfKey(new KeyCommand.CompareAndDelete(key, condition), now);
+            case 0, 1, 2, 3, 4 -> new Command.V2Write(new KeyCommand.Set(key, content, expiry), now);
+            case 5 -> new Command.V2Write(new KeyCommand.Create(key, content, expiry), now);
+            case 6 -> new Command.V2Write(new KeyCommand.CreateInOrder(key, content, expiry), now);
+            case 7, 8 -> new Command.V2Write(new KeyCommand.Update(key, file, expiry), now);
+            case 9 -> new Command.V2Write(new KeyCommand.CompareAndSwap(key, condition, file, expiry), now);
+            case 10 -> new Command.V2Write(new KeyCommand.Delete(key, Deletion.values()[random.nextInt(3)]), now);
+            case 11 -> new Command.V2Write(new KeyCommand.CompareAndDelete(key, condition), now);
             case 12 -> new Command.Expire(now);
             case 13, 14 -> new Command.ChangeAuth(AuthSamples.randomChange(random), now);
             default -> randomChangeOfTheCluster(random, now);
@@ -127,7 +127,7 @@ final class Samples {
     }
 
     private static Command<?> randomChangeOfTheCluster(Random random, Instant now) {
-        MemberId founder = member(THREE, random.nextInt(3));
+        MemberId initialMember = member(THREE, random.nextInt(3));
         MemberId added = new MemberId(random.nextInt(9));
         return switch (random.nextInt(8)) {
             case 0 -> new Command.DecideClusterVersion("3." + random.nextInt(5) + ".0", now);
@@ -137,7 +137,7 @@ final class Samples {
             case 4 -> new Command.AdmitMember(added, new DataId(random.nextInt(2)), now);
             default ->
                 new Command.Publish(
-                        founder, "m" + random.nextInt(3), urls("h:1"), DATA, CAPACITIES.get(random.nextInt(3)), now);
+                        initialMember, "m" + random.nextInt(3), urls("h:1"), DATA, CAPACITIES.get(random.nextInt(3)), now);
         };
     }
 

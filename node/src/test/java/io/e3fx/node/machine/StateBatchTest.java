@@ -20,18 +20,18 @@ import org.junit.jupiter.api.Test;
 class StateBatchTest {
     private static final MemberId ORIGIN = member(THREE, 0);
 
-    private State state = State.founding(THREE);
+    private State state = State.initial(THREE);
 
     @Test
     void commandsAreAppliedInOrderAndEachHasAnOutcome() {
-        Command<?> missing = new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
+        Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
         List<Command<?>> commands = List.of(set("/a", "1"), missing, new Command.Expire(NOW), set("/a", "2"));
 
         State.BatchTransition transition = state.apply(new Batch(origin(1), 1, commands));
 
         assertThat(transition.outcomes())
                 .extracting(outcome -> outcome.getClass().getSimpleName())
-                .containsExactly("Done", "Refused", "Noted", "Done");
+                .containsExactly("Done", "Rejected", "NoResult", "Done");
         assertThat(transition.applied())
                 .extracting(KeyChange.Applied::event)
                 .extracting(event -> event.etcdIndex() + " " + event.node().value())
@@ -42,7 +42,7 @@ class StateBatchTest {
     }
 
     @Test
-    void sameBatchAgainIsSkipped() {
+    void skipsDuplicateBatch() {
         applied(1, 1);
 
         assertSkipped(1, 1);
@@ -57,7 +57,7 @@ class StateBatchTest {
     }
 
     @Test
-    void aRemovedMembersBatchesAreSkippedAndItsMarkIsGone() {
+    void skipsBatchesAndDropsMarkOfRemovedMember() {
         applied(1, 1);
         Command<?> removal = new Command.RemoveMember(ORIGIN, NOW);
         State.BatchTransition own = state.apply(new Batch(origin(1), 2, List.of(removal)));
@@ -78,7 +78,7 @@ class StateBatchTest {
     }
 
     @Test
-    void newIncarnationMayCountFromTheStart() {
+    void newIncarnationCanRestartSequence() {
         applied(1, 9);
         applied(2, 1);
 
@@ -95,7 +95,7 @@ class StateBatchTest {
     }
 
     @Test
-    void membersAreCountedEachOnItsOwn() {
+    void tracksSequencesPerMember() {
         applied(5, 5);
 
         State.BatchTransition other =
@@ -109,8 +109,8 @@ class StateBatchTest {
     }
 
     @Test
-    void batchThatIsRefusedAltogetherIsMarkedToo() {
-        Command<?> missing = new Command.OfKey(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
+    void marksFullyRejectedBatchAsApplied() {
+        Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
         state = state.apply(new Batch(origin(1), 3, List.of(missing))).next();
 
         assertThat(state.marks()).containsEntry(ORIGIN, new State.Mark(1, 3));
@@ -118,7 +118,7 @@ class StateBatchTest {
     }
 
     @Test
-    void batchWithoutCommandsIsRefused() {
+    void rejectsBatchWithoutCommands() {
         Origin origin = origin(1);
 
         assertThatThrownBy(() -> new Batch(origin, 1, List.of())).isInstanceOf(IllegalArgumentException.class);

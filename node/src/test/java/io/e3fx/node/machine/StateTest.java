@@ -15,7 +15,7 @@ import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.v2.AuthOutcome;
-import io.e3fx.node.v2.AuthRefusal;
+import io.e3fx.node.v2.AuthRejection;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyChange;
@@ -35,14 +35,14 @@ import org.junit.jupiter.api.Test;
 /** Tests single commands; see {@link StateBatchTest} for batches. */
 class StateTest {
     @Test
-    void foundingTakesOneIndexForEachMember() {
-        assertThat(State.founding(ONE).v2().store().etcdIndex()).isEqualTo(1);
-        assertThat(State.founding(THREE).v2().store().etcdIndex()).isEqualTo(3);
+    void bootstrapConsumesOneIndexPerMember() {
+        assertThat(State.initial(ONE).v2().store().etcdIndex()).isEqualTo(1);
+        assertThat(State.initial(THREE).v2().store().etcdIndex()).isEqualTo(3);
     }
 
     @Test
-    void foundedStateHasMembersAndNothingElse() {
-        State state = State.founding(THREE);
+    void initialStateHasOnlyMembers() {
+        State state = State.initial(THREE);
 
         assertThat(state.membership()).isEqualTo(THREE);
         assertThat(state.clusterVersion()).isEmpty();
@@ -57,7 +57,7 @@ class StateTest {
     }
 
     @Test
-    void clusterOfThreeIsAtIndexSevenWhenItIsReadySoItsFirstKeyHasEight() {
+    void firstKeyOfThreeMemberClusterHasIndexEight() {
         State.Transition<?> first = ready(THREE).apply(set("/a", "1"));
 
         assertThat(ready(THREE).v2().store().etcdIndex()).isEqualTo(7);
@@ -67,7 +67,7 @@ class StateTest {
     }
 
     @Test
-    void changeOfAuthTakesTheIndexesOfItsWritesAndTellsNoWatcher() {
+    void authChangeConsumesIndexesWithoutEvents() {
         V2AuthChange putUser = new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
 
         State.Transition<?> first = ready(ONE).apply(new Command.ChangeAuth(putUser, NOW));
@@ -78,13 +78,13 @@ class StateTest {
         assertThat(first.applied()).isEmpty();
         assertThat(again.next()).isEqualTo(first.next());
         assertThat(again.outcome())
-                .isEqualTo(new AuthOutcome.Refused(new AuthRefusal.Conflict("auth: already disabled")));
+                .isEqualTo(new AuthOutcome.Rejected(new AuthRejection.Conflict("auth: already disabled")));
     }
 
     @Test
     void publishReplacesNameAndClientUrls() {
         MemberId id = member(THREE, 1);
-        State state = State.founding(THREE).apply(publish(id, "old", "h:1")).next();
+        State state = State.initial(THREE).apply(publish(id, "old", "h:1")).next();
 
         State.Transition<?> transition = state.apply(publish(id, "new", "h:2"));
 
@@ -100,13 +100,13 @@ class StateTest {
                         urls("h:2"),
                         Optional.of(DATA),
                         1 << 20,
-                        ClusterMember.Standing.VOTER));
+                        ClusterMember.Suffrage.VOTER));
     }
 
     @Test
-    void publishOfTheSameTakesAnIndexAsAtEveryStartOfEtcd() {
+    void unchangedPublicationConsumesIndex() {
         MemberId id = member(ONE, 0);
-        State state = State.founding(ONE).apply(publish(id, "etcd1", "h:1")).next();
+        State state = State.initial(ONE).apply(publish(id, "etcd1", "h:1")).next();
 
         State next = state.apply(publish(id, "etcd1", "h:1")).next();
 
@@ -115,8 +115,8 @@ class StateTest {
     }
 
     @Test
-    void publishOfStrangerChangesNothing() {
-        State state = State.founding(ONE);
+    void ignoresPublicationByNonMember() {
+        State state = State.initial(ONE);
 
         State.Transition<?> transition = state.apply(publish(new MemberId(1), "x", "h:1"));
 
@@ -126,8 +126,8 @@ class StateTest {
 
     /** As counted on etcd 3.4.23. */
     @Test
-    void changesOfTheMembershipTakeAsManyIndexesAsInEtcd() {
-        State state = State.founding(ONE);
+    void membershipChangesConsumeSameIndexesAsEtcd() {
+        State state = State.initial(ONE);
         MemberId id = new MemberId(4);
         long index = state.v2().store().etcdIndex();
         state = state.apply(new Command.AddMember(id, urls("h:1"), NOW)).next();
@@ -147,32 +147,32 @@ class StateTest {
 
     @Test
     void clusterVersionIsDecidedOnce() {
-        State state = State.founding(ONE);
+        State state = State.initial(ONE);
         State decided =
                 state.apply(new Command.DecideClusterVersion("3.4.0", NOW)).next();
         State.Transition<?> again = decided.apply(new Command.DecideClusterVersion("3.5.0", NOW));
 
         assertThat(decided.clusterVersion()).contains("3.4.0");
         assertThat(decided.v2().store().etcdIndex()).isEqualTo(2);
-        assertThat(again).isEqualTo(new State.Transition<>(decided, new Command.Noted(), List.of()));
+        assertThat(again).isEqualTo(new State.Transition<>(decided, new Command.NoResult(), List.of()));
     }
 
     @Test
     void theDataFormatIsRaisedAndNeverLowered() {
-        State founded = State.founding(ONE);
+        State initial = State.initial(ONE);
         State raised =
-                founded.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
+                initial.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
 
-        assertThat(founded.format()).isEqualTo(DataFormat.ONE);
+        assertThat(initial.format()).isEqualTo(DataFormat.ONE);
         assertThat(raised.format()).isEqualTo(DataFormat.TWO);
-        assertThat(raised.v2()).isEqualTo(founded.v2());
+        assertThat(raised.v2()).isEqualTo(initial.v2());
         assertThat(raised.apply(new Command.RaiseFormat(DataFormat.ONE, NOW)).next())
                 .isEqualTo(raised);
     }
 
     @Test
-    void writeIsToldToWatchersAndToTheWriter() {
-        State.Transition<?> transition = State.founding(ONE).apply(set("/a", "1"));
+    void reportsWriteToWatchersAndCaller() {
+        State.Transition<?> transition = State.initial(ONE).apply(set("/a", "1"));
 
         assertThat(transition.applied()).hasSize(1);
         assertThat(transition.outcome())
@@ -180,24 +180,24 @@ class StateTest {
     }
 
     @Test
-    void refusalLeavesTheKeyspaceAsItIs() {
-        State state = State.founding(ONE);
+    void rejectionLeavesKeyspaceUnchanged() {
+        State state = State.initial(ONE);
 
         State.Transition<?> transition = state.apply(
-                new Command.OfKey(new KeyCommand.Update(KeyPath.of("/a/b"), value("1"), Expiry.NEVER), NOW));
+                new Command.V2Write(new KeyCommand.Update(KeyPath.of("/a/b"), value("1"), Expiry.NEVER), NOW));
 
         StoreError error = new StoreError(V2ErrorCode.KEY_NOT_FOUND, Bytes.of("/a"), 1);
-        assertThat(transition.outcome()).isEqualTo(new KeyOutcome.Refused(error));
+        assertThat(transition.outcome()).isEqualTo(new KeyOutcome.Rejected(error));
         assertThat(transition.applied()).isEmpty();
         assertThat(transition.next().v2().store()).isSameAs(state.v2().store());
     }
 
     @Test
-    void expiryTellsEachRemoval() {
-        State state = State.founding(ONE);
+    void expiryEmitsEventPerRemoval() {
+        State state = State.initial(ONE);
         for (String key : List.of("/b", "/a")) {
             Command<?> set =
-                    new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), value("1"), Expiry.after(1, NOW)), NOW);
+                    new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), value("1"), Expiry.after(1, NOW)), NOW);
             state = state.apply(set).next();
         }
 
@@ -206,7 +206,7 @@ class StateTest {
 
         assertThat(tooEarly.applied()).isEmpty();
         assertThat(tooEarly.next().v2().store().etcdIndex()).isEqualTo(3);
-        assertThat(inTime.outcome()).isEqualTo(new Command.Noted());
+        assertThat(inTime.outcome()).isEqualTo(new Command.NoResult());
         assertThat(inTime.applied())
                 .extracting(KeyChange.Applied::event)
                 .extracting(event -> event.action() + " " + event.node().key())
@@ -216,18 +216,18 @@ class StateTest {
 
     @Test
     void aBarrierChangesNothing() {
-        State state = State.founding(ONE).apply(set("/a", "1")).next();
+        State state = State.initial(ONE).apply(set("/a", "1")).next();
 
         State.Transition<?> transition = state.apply(new Command.Barrier(NOW));
 
         assertThat(transition.next()).isSameAs(state);
-        assertThat(transition.outcome()).isEqualTo(new Command.Noted());
+        assertThat(transition.outcome()).isEqualTo(new Command.NoResult());
         assertThat(transition.applied()).isEmpty();
     }
 
     @Test
-    void changesOfTheClusterCountForTheHistoryOfEvents() {
-        State state = State.founding(ONE);
+    void clusterChangesCountTowardHistoryCapacity() {
+        State state = State.initial(ONE);
         state = state.apply(set("/a", "1")).next();
         for (int i = 0; i < 999; i++) {
             state = state.apply(publish(member(ONE, 0), "etcd1", "h:1")).next();
@@ -242,7 +242,7 @@ class StateTest {
     }
 
     private static State ready(Membership membership) {
-        State state = State.founding(membership);
+        State state = State.initial(membership);
         for (ClusterMember member : membership.members()) {
             state = state.apply(publish(member.id(), member.name(), "h:1")).next();
         }

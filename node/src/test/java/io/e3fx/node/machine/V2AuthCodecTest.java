@@ -34,14 +34,14 @@ class V2AuthCodecTest {
 
     @ParameterizedTest
     @MethodSource("io.e3fx.node.machine.AuthSamples#everyKindOfChange")
-    void everyChangeComesBackAsItWent(V2AuthChange change) {
+    void roundTripsEveryChange(V2AuthChange change) {
         Batch batch = batch(change);
 
         assertThat(BatchCodec.decode(BatchCodec.encode(batch))).isEqualTo(batch);
     }
 
     @Test
-    void changesHaveTheirBytesForGood() throws IOException {
+    void changeEncodingIsStable() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (V2AuthChange change : AuthSamples.everyKindOfChange()) {
             V2AuthCodec.write(new Encoder(bytes), change);
@@ -65,7 +65,7 @@ class V2AuthCodecTest {
     }
 
     @Test
-    void usersAndRolesHaveTheirBytesForGood() throws IOException {
+    void userAndRoleEncodingIsStable() throws IOException {
         Auth auth = Auth.of(Auth.Phase.ENABLED).with(ANN).with(READER);
 
         assertThat(HexFormat.of().formatHex(written(auth)))
@@ -78,7 +78,7 @@ class V2AuthCodecTest {
     }
 
     @Test
-    void orderInWhichTheyCameDoesNotShow() throws IOException {
+    void encodingIsIndependentOfInsertionOrder() throws IOException {
         Auth auth = Auth.UNTOUCHED;
         Auth reversed = Auth.UNTOUCHED;
         List<String> names = List.of("b", "\uffee", "a", "\ud83d\ude00");
@@ -93,7 +93,7 @@ class V2AuthCodecTest {
     }
 
     @Test
-    void anyHistoryOfChangesComesBack() throws IOException {
+    void roundTripsAfterRandomChanges() throws IOException {
         Random random = new Random(11);
         Auth auth = Auth.UNTOUCHED;
         for (int i = 0; i < 300; i++) {
@@ -106,7 +106,7 @@ class V2AuthCodecTest {
     }
 
     @Test
-    void unknownChangeAndWhatIsNoHashAreRefused() {
+    void rejectsUnknownChangeAndInvalidHash() {
         byte[] good = BatchCodec.encode(batch(new V2AuthChange.Enable()));
         good[good.length - 1] = 9;
         assertThatThrownBy(() -> BatchCodec.decode(good)).isInstanceOf(CorruptDataException.class);

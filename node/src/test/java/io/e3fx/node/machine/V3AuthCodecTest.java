@@ -49,12 +49,12 @@ class V3AuthCodecTest {
             new V3AuthChange.Disable());
 
     @Test
-    void commandsComeBackWithTheirCallers() {
+    void roundTripsCommandsWithCallers() {
         for (V3AuthChange command : COMMANDS) {
-            for (Caller caller : List.of(new Caller.Nobody(), new Caller.Member(), new Caller.User("root", 300))) {
+            for (Caller caller : List.of(new Caller.Anonymous(), new Caller.Member(), new Caller.User("root", 300))) {
                 List<Command<?>> both = List.of(
-                        new Command.OfV3Auth(command, caller, NOW),
-                        new Command.OfV3<>(new V3Request.Compact(7), caller, NOW));
+                        new Command.ChangeV3Auth(command, caller, NOW),
+                        new Command.V3Operation<>(new V3Request.Compact(7), caller, NOW));
                 Batch batch = new Batch(ORIGIN, 1, both);
 
                 assertThat(BatchCodec.decode(BatchCodec.encode(batch))).isEqualTo(batch);
@@ -63,11 +63,11 @@ class V3AuthCodecTest {
     }
 
     @Test
-    void usersAndRolesComeBackAtEachStep() throws IOException {
+    void roundTripsUsersAndRolesAfterEachChange() throws IOException {
         AuthStore auth = AuthStore.EMPTY;
         for (V3AuthChange command : COMMANDS) {
             AuthStore.Transition transition = auth.apply(command, new Caller.Member());
-            assertThat(transition.refusal()).isEmpty();
+            assertThat(transition.rejection()).isEmpty();
             auth = transition.next();
 
             assertThat(read(written(auth))).isEqualTo(auth);
@@ -75,7 +75,7 @@ class V3AuthCodecTest {
     }
 
     @Test
-    void usersAndRolesHaveTheirBytesForGood() throws IOException {
+    void userAndRoleEncodingIsStable() throws IOException {
         AuthStore auth = AuthStore.EMPTY;
         for (V3AuthChange command : COMMANDS) {
             auth = auth.apply(command, new Caller.Member()).next();
@@ -94,7 +94,7 @@ class V3AuthCodecTest {
     }
 
     @Test
-    void unknownTagsAreRefused() {
+    void rejectsUnknownTags() {
         assertThatThrownBy(() -> V3AuthCodec.readCaller(decoder((byte) 3))).isInstanceOf(CorruptDataException.class);
         assertThatThrownBy(() -> V3AuthCodec.readCommand(decoder((byte) 13))).isInstanceOf(CorruptDataException.class);
     }

@@ -16,7 +16,7 @@ import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3Outcome;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.io.ByteArrayInputStream;
@@ -32,32 +32,32 @@ class V3LimitTest {
     private static final int VALUE = PAIR - 128 - 1;
 
     @Test
-    void historyMayTakeThreeQuartersOfTheRoomAndNoByteMore() {
-        State full = done(done(done(room(4 * PAIR), put("a")), put("a")), put("a"));
+    void limitsStoreToThreeQuartersOfCapacity() {
+        State full = done(done(done(withCapacity(4 * PAIR), put("a")), put("a")), put("a"));
 
         assertThat(full.v3().bytes()).isEqualTo(3 * PAIR);
-        assertThat(refusal(full, put("a"))).isEqualTo(V3Refusal.NO_SPACE);
+        assertThat(rejection(full, put("a"))).isEqualTo(V3Rejection.NO_SPACE);
         assertThat(full.apply(set("/a", "v")).outcome()).isInstanceOf(KeyOutcome.Done.class);
     }
 
     @Test
-    void writeWithoutRoomRaisesTheAlarmOfTheSmallestMember() {
-        State full = room(PAIR).apply(put("a")).next();
+    void writeOverLimitRaisesAlarmForSmallestMember() {
+        State full = withCapacity(PAIR).apply(put("a")).next();
 
         assertThat(full.v3().spaceQuota().alarms())
                 .containsExactly(new Alarm(member(THREE, 0).value(), Alarm.Kind.NOSPACE));
         assertThat(full.v3().revision()).isEqualTo(1);
-        assertThat(refusal(full, put("a", 0))).isEqualTo(V3Refusal.NO_SPACE);
+        assertThat(rejection(full, put("a", 0))).isEqualTo(V3Rejection.NO_SPACE);
     }
 
     @Test
-    void deletedAndCompactedStoreTakesWritesAgainOnceTheAlarmIsDisarmed() {
-        State full = done(room(2 * PAIR), put("a")).apply(put("b")).next();
+    void acceptsWritesAfterDeleteCompactAndDisarm() {
+        State full = done(withCapacity(2 * PAIR), put("a")).apply(put("b")).next();
         State deleted = done(full, v3(new V3Request.DeleteRange(KeyRange.ALL, Set.of())));
         State compacted = done(deleted, v3(new V3Request.Compact(3)));
         Batch next = new Batch(new Origin(member(THREE, 0), 1), 1, List.of(new Command.Barrier(NOW)));
         State swept = compacted.apply(next).next();
-        assertThat(refusal(swept, put("b"))).isEqualTo(V3Refusal.NO_SPACE);
+        assertThat(rejection(swept, put("b"))).isEqualTo(V3Rejection.NO_SPACE);
 
         State disarmed = done(swept, v3(new V3Request.Disarm(0, Alarm.Kind.NOSPACE)));
 
@@ -65,18 +65,18 @@ class V3LimitTest {
     }
 
     @Test
-    void keysOfTheV2ApiTakeRoomFromTheV3Api() {
-        State state = done(room(4 * PAIR), put("a"));
+    void v2KeysReduceV3Quota() {
+        State state = done(withCapacity(4 * PAIR), put("a"));
 
         State large = state.apply(set("/a", "v".repeat(2 * PAIR))).next();
         assertThat(large.v2().store().bytes()).isGreaterThan(2 * PAIR);
-        assertThat(refusal(large, put("b"))).isEqualTo(V3Refusal.NO_SPACE);
-        assertThat(large.apply(set("/b", "v".repeat(PAIR))).outcome()).isInstanceOf(KeyOutcome.Refused.class);
+        assertThat(rejection(large, put("b"))).isEqualTo(V3Rejection.NO_SPACE);
+        assertThat(large.apply(set("/b", "v".repeat(PAIR))).outcome()).isInstanceOf(KeyOutcome.Rejected.class);
     }
 
     @Test
-    void smallestQuotaOfAPresentMemberCounts() {
-        State state = room(100 * PAIR);
+    void usesSmallestQuotaOfCurrentMembers() {
+        State state = withCapacity(100 * PAIR);
         State bounded = done(state, v3(new V3Request.SetQuota(member(THREE, 1).value(), PAIR)));
         bounded = done(bounded, v3(new V3Request.SetQuota(member(THREE, 2).value(), 2 * PAIR)));
         bounded = done(bounded, put("a"));
@@ -87,23 +87,23 @@ class V3LimitTest {
 
         State removed =
                 bounded.apply(new Command.RemoveMember(member(THREE, 1), NOW)).next();
-        assertThat(refusal(done(removed, put("b")), put("c"))).isEqualTo(V3Refusal.NO_SPACE);
+        assertThat(rejection(done(removed, put("b")), put("c"))).isEqualTo(V3Rejection.NO_SPACE);
         done(done(bounded, v3(new V3Request.SetQuota(member(THREE, 1).value(), 0))), put("b"));
     }
 
     @Test
-    void snapshotIsReadOnlyWhereBothStoresHaveRoom() throws Exception {
-        State state = done(room(1L << 40), put("a", 100 << 20));
+    void readsSnapshotOnlyIfBothStoresFit() throws Exception {
+        State state = done(withCapacity(1L << 40), put("a", 100 << 20));
         State raised = state.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
         byte[] snapshot = snapshot(raised);
 
         assertThat(restore(snapshot).state()).isEqualTo(raised);
         assertThatThrownBy(() -> AppliedCodec.read(new ByteArrayInputStream(snapshot), new Heap(64L << 20)))
-                .isInstanceOf(NoRoomException.class);
+                .isInstanceOf(InsufficientHeapException.class);
     }
 
-    private static State room(long capacityBytes) {
-        return State.founding(THREE)
+    private static State withCapacity(long capacityBytes) {
+        return State.initial(THREE)
                 .apply(new Command.Publish(member(THREE, 0), "m0", urls("h:1"), DATA, capacityBytes, NOW))
                 .next();
     }
@@ -118,16 +118,16 @@ class V3LimitTest {
     }
 
     private static <R extends V3Response> Command<V3Outcome<R>> v3(V3Request<R> request) {
-        return new Command.OfV3<>(request, NOW);
+        return new Command.V3Operation<>(request, NOW);
     }
 
     private static State done(State state, Command<? extends V3Outcome<?>> command) {
         State.Transition<? extends V3Outcome<?>> transition = state.apply(command);
-        assertThat(transition.outcome()).isInstanceOf(V3Outcome.Answered.class);
+        assertThat(transition.outcome()).isInstanceOf(V3Outcome.Succeeded.class);
         return transition.next();
     }
 
-    private static V3Refusal refusal(State state, Command<? extends V3Outcome<?>> command) {
-        return ((V3Outcome.Refused<?>) state.apply(command).outcome()).refusal();
+    private static V3Rejection rejection(State state, Command<? extends V3Outcome<?>> command) {
+        return ((V3Outcome.Rejected<?>) state.apply(command).outcome()).rejection();
     }
 }

@@ -28,7 +28,7 @@ class V3RequestCodecTest {
     private static final KeyRange KEYS = new KeyRange(ByteString.of("a"), ByteString.of("b"));
 
     @Test
-    void requestsHaveTheirBytesForGood() throws IOException {
+    void encodingIsStable() throws IOException {
         assertThat(hex(range()))
                 .isEqualTo("0101610162"
                         + "01"
@@ -57,7 +57,7 @@ class V3RequestCodecTest {
     }
 
     @Test
-    void timesOfLeasesComeBack() throws IOException {
+    void roundTripsLeaseTimerRequests() throws IOException {
         for (V3Request<?> request : List.of(
                 new V3Request.LeaseRestart(),
                 new V3Request.LeaseExpire(List.of(new V3Leases.Run(-1, 2), new V3Leases.Run(5, 300))))) {
@@ -66,7 +66,7 @@ class V3RequestCodecTest {
     }
 
     @Test
-    void everyTargetHasItsBytesForGoodAndComesBack() throws IOException {
+    void compareTargetsHaveStableEncodingAndRoundTrip() throws IOException {
         List<Compare> compares = Stream.of(
                         new Compare.Version(1),
                         new Compare.Create(1),
@@ -96,7 +96,7 @@ class V3RequestCodecTest {
     }
 
     @Test
-    void randomRequestsComeBack() throws IOException {
+    void roundTripsRandomRequests() throws IOException {
         RandomRequests requests = new RandomRequests(new Random(1));
         for (int i = 0; i < 2000; i++) {
             V3Request<?> request = requests.next(100);
@@ -106,7 +106,7 @@ class V3RequestCodecTest {
     }
 
     @Test
-    void unknownTagsAndWhatCannotBeInATransactionAreRefused() {
+    void rejectsUnknownTagsAndInvalidTxnOperations() {
         for (String hex :
                 List.of("00", "0e", "04" + "00" + "01" + "0502" + "00", "0401" + "01610162" + text("LESS") + "07")) {
             byte[] bytes = HexFormat.of().parseHex(hex);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class V3StoreCodecTest {
     @Test
-    void storesHaveTheirBytesForGood() throws IOException {
+    void encodingIsStable() throws IOException {
         V3Store store = V3Store.EMPTY
                 .apply(new V3Request.LeaseGrant(-1, 60))
                 .next()
@@ -56,14 +56,14 @@ class V3StoreCodecTest {
     }
 
     @Test
-    void emptyStoreComesBack() throws IOException {
+    void roundTripsEmptyStore() throws IOException {
         assertThat(read(written(V3Store.EMPTY))).isEqualTo(V3Store.EMPTY);
     }
 
     /** A restored store's tree has a different shape from one built incrementally. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void storeThatIsRestoredAgainAndAgainGoesOnAlikeToTheByte(long seed) throws IOException {
+    void repeatedlyRestoredStoreStaysByteIdentical(long seed) throws IOException {
         Random random = new Random(seed);
         RandomRequests requests = new RandomRequests(random);
         V3Store live = V3Store.EMPTY;
@@ -82,7 +82,7 @@ class V3StoreCodecTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() throws IOException {
+    void rejectsInvalidContent() throws IOException {
         byte[] good = written(V3Store.EMPTY.apply(put("a", "x", 0)).next());
         byte[] noVersion = good.clone();
         noVersion[good.length - 1] = 1;

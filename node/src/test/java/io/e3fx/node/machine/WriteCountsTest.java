@@ -42,21 +42,21 @@ class WriteCountsTest {
     private static final KeyPath NOTHING = KeyPath.of("/nothing");
 
     /** A file with the value 1, and a directory with a child. */
-    private final State start = State.founding(ONE)
+    private final State start = State.initial(ONE)
             .apply(set("/file", "1"))
             .next()
             .apply(set("/dir/child", "1"))
             .next();
 
     @Test
-    void aFoundedClusterHasCreatedItsMembers() {
-        assertThat(counted(WriteCounts.NONE, State.founding(THREE).v2().counts()))
+    void countsInitialMembersAsCreates() {
+        assertThat(counted(WriteCounts.NONE, State.initial(THREE).v2().counts()))
                 .containsExactly("CREATE +3 -0");
     }
 
     @Test
-    void whatIsToldAboutMembersAndVersionIsSet() {
-        State state = State.founding(ONE);
+    void countsPublicationAndClusterVersionAsSets() {
+        State state = State.initial(ONE);
         State next = state.apply(new Command.Publish(member(ONE, 0), "m", List.of(), new DataId(1), 1, NOW))
                 .next()
                 .apply(new Command.DecideClusterVersion("3.4.0", NOW))
@@ -67,7 +67,7 @@ class WriteCountsTest {
     @Test
     void changesOfMembersCountAsWritesOfTheirKeys() {
         MemberId added = new MemberId(7);
-        State state = State.founding(ONE);
+        State state = State.initial(ONE);
         for (Command<?> command : List.<Command<?>>of(
                 new Command.AddMember(added, urls("h:1"), NOW),
                 new Command.MoveMember(added, urls("h:2"), NOW),
@@ -75,13 +75,13 @@ class WriteCountsTest {
                 new Command.RemoveMember(added, NOW))) {
             state = state.apply(command).next();
         }
-        assertThat(counted(State.founding(ONE).v2().counts(), state.v2().counts()))
+        assertThat(counted(State.initial(ONE).v2().counts(), state.v2().counts()))
                 .containsExactly("CREATE +2 -0", "UPDATE +1 -0", "DELETE +1 -0");
     }
 
     @Test
-    void whatChangesNothingAboutTheClusterIsNotCounted() {
-        State state = State.founding(ONE)
+    void doesNotCountNoOpClusterChanges() {
+        State state = State.initial(ONE)
                 .apply(new Command.DecideClusterVersion("3.4.0", NOW))
                 .next();
         State next = state.apply(new Command.Publish(new MemberId(7), "m", List.of(), new DataId(1), 1, NOW))
@@ -139,14 +139,14 @@ class WriteCountsTest {
     }
 
     @Test
-    void eachExpiryCountsButNotTheChildrenThatGoAlong() {
+    void countsExpiredNodesButNotTheirChildren() {
         Instant later = NOW.plusSeconds(2);
         Expiry soon = Expiry.after(1, NOW);
         State state = start;
         for (Command<?> command : List.<Command<?>>of(
-                new Command.OfKey(new KeyCommand.Set(NOTHING, value("1"), soon), NOW),
-                new Command.OfKey(new KeyCommand.Update(DIRECTORY, value(""), soon), NOW),
-                new Command.OfKey(
+                new Command.V2Write(new KeyCommand.Set(NOTHING, value("1"), soon), NOW),
+                new Command.V2Write(new KeyCommand.Update(DIRECTORY, value(""), soon), NOW),
+                new Command.V2Write(
                         new KeyCommand.Set(KeyPath.of("/dir/other"), value("1"), Expiry.after(2, NOW)), NOW))) {
             state = state.apply(command).next();
         }
@@ -191,7 +191,7 @@ class WriteCountsTest {
     }
 
     @Test
-    void aSnapshotKeepsThem() {
+    void countsSurviveSnapshot() {
         State state = start.apply(create(BELOW_FILE)).next();
         assertThat(restore(snapshot(state)).state().v2().counts())
                 .isEqualTo(state.v2().counts());
@@ -202,36 +202,36 @@ class WriteCountsTest {
     }
 
     private static Command<?> write(KeyPath key) {
-        return new Command.OfKey(new KeyCommand.Set(key, value("2"), Expiry.NEVER), NOW);
+        return new Command.V2Write(new KeyCommand.Set(key, value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> refresh(KeyPath key) {
-        return new Command.OfKey(new KeyCommand.Set(key, new Content.Same(), Expiry.after(60, NOW)), NOW);
+        return new Command.V2Write(new KeyCommand.Set(key, new Content.Same(), Expiry.after(60, NOW)), NOW);
     }
 
     private static Command<?> create(KeyPath key) {
-        return new Command.OfKey(new KeyCommand.Create(key, value("2"), Expiry.NEVER), NOW);
+        return new Command.V2Write(new KeyCommand.Create(key, value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> createInOrder(KeyPath directory) {
-        return new Command.OfKey(new KeyCommand.CreateInOrder(directory, value("2"), Expiry.NEVER), NOW);
+        return new Command.V2Write(new KeyCommand.CreateInOrder(directory, value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> update(KeyPath key) {
-        return new Command.OfKey(new KeyCommand.Update(key, value("2"), Expiry.NEVER), NOW);
+        return new Command.V2Write(new KeyCommand.Update(key, value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> swap(KeyPath key, String prevValue) {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.CompareAndSwap(key, condition(prevValue), value("2"), Expiry.NEVER), NOW);
     }
 
     private static Command<?> delete(KeyPath key, Deletion deletion) {
-        return new Command.OfKey(new KeyCommand.Delete(key, deletion), NOW);
+        return new Command.V2Write(new KeyCommand.Delete(key, deletion), NOW);
     }
 
     private static Command<?> compareAndDelete(KeyPath key, String prevValue) {
-        return new Command.OfKey(new KeyCommand.CompareAndDelete(key, condition(prevValue)), NOW);
+        return new Command.V2Write(new KeyCommand.CompareAndDelete(key, condition(prevValue)), NOW);
     }
 
     private static V2Condition condition(String prevValue) {

@@ -36,12 +36,12 @@ import org.junit.jupiter.api.Timeout;
 /** Calls over real connections. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 final class PeerLinkTest {
-    private static final int MOST_BYTES = 32 << 20;
+    private static final int MAX_BYTES = 32 << 20;
     private static final int ECHO = 1;
     private static final int NEVER = 2;
     private static final MemberId MEMBER = new MemberId(7);
 
-    private final List<Integer> heard = Collections.synchronizedList(new ArrayList<>());
+    private final List<Integer> received = Collections.synchronizedList(new ArrayList<>());
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private MemberUrl url;
     private PeerNetwork network;
@@ -52,7 +52,7 @@ final class PeerLinkTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             url = new MemberUrl("http://127.0.0.1:" + free.getLocalPort());
         }
-        network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), MOST_BYTES);
+        network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), MAX_BYTES);
         network.remember(MEMBER, url);
     }
 
@@ -69,39 +69,39 @@ final class PeerLinkTest {
                 List.of(new InetSocketAddress(url.host(), url.port())),
                 Optional.empty(),
                 Optional.empty(),
-                MOST_BYTES,
-                this::answer);
+                MAX_BYTES,
+                this::response);
         server.start();
         return server;
     }
 
-    private CompletableFuture<byte[]> answer(int kind, byte[] content) throws PeerException {
-        heard.add(content.length);
+    private CompletableFuture<byte[]> response(int kind, byte[] content) throws PeerException {
+        received.add(content.length);
         return switch (kind) {
             case ECHO -> CompletableFuture.completedFuture(content);
             case NEVER -> new CompletableFuture<>();
-            default -> throw new PeerException(Reason.REFUSED, "no such call: äöü");
+            default -> throw new PeerException(Reason.REJECTED, "no such call: äöü");
         };
     }
 
     @Test
-    void callsOfAnySizeAreAnsweredInOrder() throws Exception {
+    void respondsToCallsOfAnySizeInOrder() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
             List<Integer> sizes = List.of(0, 1, 70_000, 5, 20_000_000, 3, 64 << 10, 2);
-            List<CompletableFuture<byte[]>> answers = new ArrayList<>();
+            List<CompletableFuture<byte[]>> responses = new ArrayList<>();
             for (int size : sizes) {
                 byte[] content = new byte[size];
                 Arrays.fill(content, (byte) size);
-                answers.add(link.call(ECHO, content));
+                responses.add(link.call(ECHO, content));
             }
             for (int i = 0; i < sizes.size(); i++) {
-                byte[] answer = answers.get(i).get(30, TimeUnit.SECONDS);
+                byte[] response = responses.get(i).get(30, TimeUnit.SECONDS);
                 byte[] sent = new byte[sizes.get(i)];
                 Arrays.fill(sent, sizes.get(i).byteValue());
-                assertThat(Arrays.equals(answer, sent)).isTrue();
+                assertThat(Arrays.equals(response, sent)).isTrue();
             }
-            assertThat(heard).isEqualTo(sizes);
+            assertThat(received).isEqualTo(sizes);
         }
     }
 
@@ -128,7 +128,7 @@ final class PeerLinkTest {
         Faults faults = new Faults(System::nanoTime);
         try (PeerServer _ = serve();
                 PeerNetwork faulty =
-                        new PeerNetwork(Optional.empty(), Optional.empty(), Optional.of(faults), MOST_BYTES)) {
+                        new PeerNetwork(Optional.empty(), Optional.empty(), Optional.of(faults), MAX_BYTES)) {
             faulty.remember(MEMBER, url);
             link = faulty.link(MEMBER);
             assertEchoes();
@@ -144,15 +144,15 @@ final class PeerLinkTest {
     }
 
     @Test
-    void aRefusalSaysWhy() throws Exception {
+    void rejectionIncludesReason() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
-            assertFails(link.call(99, new byte[0]), Reason.REFUSED, "no such call: äöü");
+            assertFails(link.call(99, new byte[0]), Reason.REJECTED, "no such call: äöü");
         }
     }
 
     @Test
-    void everyCallEndsInWhateverMomentTheConnectionBreaks() throws Exception {
+    void completesEveryCallWheneverConnectionBreaks() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
             List<CompletableFuture<byte[]>> calls = new ArrayList<>();
@@ -173,13 +173,13 @@ final class PeerLinkTest {
 
     private void breakConnections() {
         while (!Thread.currentThread().isInterrupted()) {
-            link.renew();
-            link.hurry();
+            link.reconnect();
+            link.retryNow();
         }
     }
 
     @Test
-    void aCallThatIsNotAnsweredInTimeFailsAndOthersGoOn() throws Exception {
+    void timedOutCallDoesNotAffectOthers() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
             assertThatThrownBy(() ->
@@ -191,7 +191,7 @@ final class PeerLinkTest {
 
     /** The retry interval does not grow with the length of the outage. */
     @Test
-    void callsFailWhileTheOtherIsAwayAndWorkSoonAfterItIsBack() throws Exception {
+    void failsWhilePeerIsDownAndRecoversQuickly() throws Exception {
         link = network.link(MEMBER);
         assertFails(link.call(ECHO, new byte[0]), Reason.NOT_SENT, "Connection refused");
         assertThat(link.isReachable()).isFalse();
@@ -208,20 +208,20 @@ final class PeerLinkTest {
     }
 
     @Test
-    void callsWaitForAMemberThatHasCalled() throws Exception {
+    void callsWaitForReconnectAfterPeerHasCalled() throws Exception {
         link = network.link(MEMBER);
         while (link.isReachable()) {
             Thread.onSpinWait();
         }
         try (PeerServer _ = serve()) {
-            network.hurry(MEMBER);
+            network.retryNow(MEMBER);
             assertEchoes();
         }
     }
 
     /** A frozen process accepts connections, and reads nothing; its callers must not freeze, too. */
     @Test
-    void callingOneThatReadsNothingKeepsNobody() throws Exception {
+    void doesNotBlockOnFrozenPeer() throws Exception {
         try (ServerSocket silent = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
             greetOnly(silent);
             link = network.link(MEMBER);
@@ -248,7 +248,7 @@ final class PeerLinkTest {
 
     /** The first release spoke gRPC, which greets with a frame of its own. */
     @Test
-    void anotherReleaseIsNotTakenForAMember() throws Exception {
+    void rejectsIncompatibleRelease() throws Exception {
         try (ServerSocket other = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> {
                 try {
@@ -267,12 +267,12 @@ final class PeerLinkTest {
     }
 
     @Test
-    void whoSpeaksAnythingElseIsShownOut() throws Exception {
+    void disconnectsUnknownProtocol() throws Exception {
         try (PeerServer _ = serve();
                 Socket client = new Socket(url.host(), url.port())) {
             client.getOutputStream().write("GET / HT".getBytes(StandardCharsets.UTF_8));
             assertThat(client.getInputStream().readNBytes(100)).hasSizeLessThan(10);
-            assertThat(heard).isEmpty();
+            assertThat(received).isEmpty();
         }
     }
 

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 
 class AppliedWaitsTest {
     private static final State STATE =
-            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.initial(Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
 
     private final AppliedWaits waits = new AppliedWaits();
 
     @Test
-    void whoWaitsHearsWhenTheEntryIsApplied() {
+    void completesWhenEntryIsApplied() {
         CompletableFuture<Applied> six = waits.await(6, () -> at(5));
         CompletableFuture<Applied> eight = waits.await(8, () -> at(5));
 
@@ -33,7 +33,7 @@ class AppliedWaitsTest {
     }
 
     @Test
-    void whatIsAppliedAlreadyIsNotWaitedFor() {
+    void completesImmediatelyIfAlreadyApplied() {
         assertThat(waits.await(5, () -> at(5))).isCompletedWithValue(at(5));
     }
 

@@ -12,15 +12,15 @@ import java.util.concurrent.atomic.AtomicReference;
 final class CountedMeasurements implements Measurements {
     final AtomicLong sent = new AtomicLong();
     final AtomicLong received = new AtomicLong();
-    final AtomicLong forced = new AtomicLong();
+    final AtomicLong synced = new AtomicLong();
     final AtomicLong snapshots = new AtomicLong();
-    final Map<MemberId, AtomicLong> answered = new ConcurrentHashMap<>();
+    final Map<MemberId, AtomicLong> responded = new ConcurrentHashMap<>();
     final Map<MemberId, AtomicLong> heartbeats = new ConcurrentHashMap<>();
     final Map<MemberId, AtomicLong> failed = new ConcurrentHashMap<>();
     final AtomicReference<Duration> longest = new AtomicReference<>(Duration.ZERO);
 
-    long answered(MemberId follower) {
-        return count(answered, follower).get();
+    long responded(MemberId follower) {
+        return count(responded, follower).get();
     }
 
     long heartbeats(MemberId follower) {
@@ -42,13 +42,13 @@ final class CountedMeasurements implements Measurements {
     }
 
     @Override
-    public void appendAnswered(MemberId follower, Duration roundTrip) {
+    public void appendResponded(MemberId follower, Duration roundTrip) {
         took(roundTrip);
-        count(answered, follower).incrementAndGet();
+        count(responded, follower).incrementAndGet();
     }
 
     @Override
-    public void heartbeatAnswered(MemberId follower, Duration roundTrip) {
+    public void heartbeatResponded(MemberId follower, Duration roundTrip) {
         took(roundTrip);
         count(heartbeats, follower).incrementAndGet();
     }
@@ -59,9 +59,9 @@ final class CountedMeasurements implements Measurements {
     }
 
     @Override
-    public void logForced(Duration took) {
+    public void logSynced(Duration took) {
         took(took);
-        forced.incrementAndGet();
+        synced.incrementAndGet();
     }
 
     @Override

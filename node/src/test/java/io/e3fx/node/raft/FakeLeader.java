@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A fake leader; the test controls when it responds and when a batch is applied. */
 final class FakeLeader implements GroupCommit.Sender {
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
 
@@ -28,7 +28,7 @@ final class FakeLeader implements GroupCommit.Sender {
     }
 
     /** An in-flight batch and its pending response. */
-    record Sent(Batch batch, CompletableFuture<Void> answer) {}
+    record Sent(Batch batch, CompletableFuture<Void> response) {}
 
     @Override
     public CompletableFuture<Void> send(byte[] batch) {
@@ -37,23 +37,23 @@ final class FakeLeader implements GroupCommit.Sender {
             throw new IllegalStateException("the group is gone");
         }
         Exception failing = failure;
-        CompletableFuture<Void> answer =
+        CompletableFuture<Void> response =
                 failing == null ? new CompletableFuture<>() : CompletableFuture.failedFuture(failing);
-        sent.add(new Sent(BatchCodec.decode(batch), answer));
-        return answer;
+        sent.add(new Sent(BatchCodec.decode(batch), response));
+        return response;
     }
 
     Sent next() throws InterruptedException {
-        Sent next = sent.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Sent next = sent.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
             throw new AssertionError("nothing was sent");
         }
         return next;
     }
 
-    Sent nextUnanswered() throws InterruptedException {
+    Sent nextPending() throws InterruptedException {
         Sent next = next();
-        while (next.answer.isDone()) {
+        while (next.response.isDone()) {
             next = next();
         }
         return next;
@@ -66,7 +66,7 @@ final class FakeLeader implements GroupCommit.Sender {
     }
 
     /** Applies the batch and notifies the sender. */
-    Applied land(GroupCommit commits, Sent landing) {
+    Applied commit(GroupCommit commits, Sent landing) {
         List<?> outcomes = applied.state().apply(landing.batch).outcomes();
         Applied now = take(landing.batch);
         commits.applied(landing.batch, outcomes, now);

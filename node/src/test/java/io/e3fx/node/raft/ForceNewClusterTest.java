@@ -67,7 +67,7 @@ class ForceNewClusterTest {
 
     /** The old cluster is in a later term, and its leader is unknown to the survivor. */
     @Test
-    void theOldClusterCannotDisturbTheNewOne() throws Exception {
+    void oldClusterCannotDisruptNewCluster() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId survivor = cluster.follower();
             List<MemberId> old =

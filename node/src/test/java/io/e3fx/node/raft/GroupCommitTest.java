@@ -43,10 +43,10 @@ class GroupCommitTest {
     private static final int WAITING = 5;
     private static final int WAITING_BYTES = 250;
 
-    private static final Membership ONE = Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
+    private static final Membership ONE = Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t");
     private static final Origin SELF = new Origin(ONE.members().getFirst().id(), 7);
 
-    private final FakeLeader leader = new FakeLeader(State.founding(ONE));
+    private final FakeLeader leader = new FakeLeader(State.initial(ONE));
     private final List<GroupCommit> opened = new ArrayList<>();
 
     @AfterEach
@@ -55,74 +55,74 @@ class GroupCommitTest {
     }
 
     @Test
-    void theOneThatIsAskedHearsTheOutcomeAndTheState() throws Exception {
-        GroupCommit commits = patient();
+    void proposerReceivesOutcomeAndState() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         CompletableFuture<Committed<KeyOutcome>> a = commits.propose(set("a"));
         Sent sent = leader.next();
         assertThat(sent.batch()).isEqualTo(new Batch(SELF, 1, List.of(set("a"))));
         assertThat(a).isNotDone();
-        Applied applied = leader.land(commits, sent);
+        Applied applied = leader.commit(commits, sent);
         assertThat(get(a).applied()).isSameAs(applied);
         assertThat(get(a).outcome()).isInstanceOf(KeyOutcome.Done.class);
     }
 
     @Test
-    void whatArrivesWhileABatchIsUnderWayGoesTogetherInOrder() throws Exception {
-        GroupCommit commits = patient();
+    void batchesQueuedCommandsInOrder() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
         var b = commits.propose(set("b"));
         var c = commits.propose(set("c"));
         assertThat(leader.sent).isEmpty();
-        leader.land(commits, first);
+        leader.commit(commits, first);
         Sent second = leader.next();
         assertThat(second.batch()).isEqualTo(new Batch(SELF, 2, List.of(set("b"), set("c"))));
-        leader.land(commits, second);
+        leader.commit(commits, second);
         assertThat(List.of(key(a), key(b), key(c))).containsExactly("/a", "/b", "/c");
     }
 
     @Test
-    void anAnswerOfTheLeaderAloneCompletesNothing() throws Exception {
-        GroupCommit commits = patient();
+    void waitsForLocalApplyAfterLeaderResponds() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent sent = leader.next();
-        sent.answer().complete(null);
+        sent.response().complete(null);
         assertThat(a).isNotDone();
-        leader.land(commits, sent);
+        leader.commit(commits, sent);
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
-    void aBatchHoldsNoMoreThanItsNumberOfCommands() throws Exception {
-        GroupCommit commits = patient();
+    void limitsCommandsPerBatch() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var _ = commits.propose(set("first"));
         Sent first = leader.next();
         for (int i = 0; i < COMMANDS + 1; i++) {
             var _ = commits.propose(set("k" + i));
         }
-        leader.land(commits, first);
+        leader.commit(commits, first);
         Sent full = leader.next();
         assertThat(full.batch().commands()).hasSize(COMMANDS);
-        leader.land(commits, full);
+        leader.commit(commits, full);
         assertThat(leader.next().batch().commands()).containsExactly(set("k3"));
     }
 
     @Test
-    void aBatchIsFilledToItsBytesAndNotBeyond() throws Exception {
+    void limitsBytesPerBatch() throws Exception {
         assertThat(sizesOfBatches(BYTES / 2, BYTES / 2)).containsExactly(2);
         assertThat(sizesOfBatches(BYTES / 2, BYTES / 2 - 1)).containsExactly(2);
         assertThat(sizesOfBatches(BYTES / 2, BYTES / 2 + 1)).containsExactly(1, 1);
     }
 
     @Test
-    void aCommandThatIsLargerThanABatchGoesAlone() throws Exception {
+    void sendsOversizedCommandInOwnBatch() throws Exception {
         assertThat(sizesOfBatches(BYTES + 1, 10, 10)).containsExactly(1, 2);
         assertThat(sizesOfBatches(10, BYTES + 1)).containsExactly(1, 1);
     }
 
     @Test
-    void moreCommandsThanMayWaitAreRefusedAtOnceAndTakenAgainLater() throws Exception {
-        GroupCommit commits = patient();
+    void rejectsProposalsWhileQueueIsAtCommandLimit() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var _ = commits.propose(set("first"));
         Sent first = leader.next();
         for (int i = 0; i < WAITING; i++) {
@@ -130,77 +130,77 @@ class GroupCommitTest {
         }
         assertThat(commits.pending()).isEqualTo(1 + WAITING);
         assertThat(commits.failed()).isZero();
-        assertRefused(commits.propose(set("over")), "etcdserver: too many requests");
+        assertRejected(commits.propose(set("over")), "etcdserver: too many requests");
         assertThat(commits.pending()).isEqualTo(1 + WAITING);
         assertThat(commits.failed()).isOne();
-        leader.land(commits, first);
+        leader.commit(commits, first);
         var _ = leader.next();
         assertThat(commits.propose(set("again"))).isNotDone();
     }
 
     @Test
-    void moreBytesThanMayWaitAreRefusedAtOnceAndTakenAgainLater() throws Exception {
-        GroupCommit commits = patient();
+    void rejectsProposalsWhileQueueIsAtByteLimit() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var _ = commits.propose(sized(10));
         Sent first = leader.next();
         assertThat(commits.propose(sized(WAITING_BYTES - 20))).isNotDone();
-        assertRefused(commits.propose(sized(21)), "etcdserver: too many requests");
+        assertRejected(commits.propose(sized(21)), "etcdserver: too many requests");
         assertThat(commits.propose(sized(20))).isNotDone();
-        assertRefused(commits.propose(sized(2)), "etcdserver: too many requests");
-        leader.land(commits, first);
+        assertRejected(commits.propose(sized(2)), "etcdserver: too many requests");
+        leader.commit(commits, first);
         var _ = leader.next();
         assertThat(commits.propose(sized(WAITING_BYTES - 20))).isNotDone();
     }
 
     @Test
-    void anAttemptThatFailedIsMadeAgainWithTheSameSequence() throws Exception {
-        GroupCommit commits = patient();
+    void retriesFailedAttemptWithSameSequence() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
-        first.answer().completeExceptionally(new IOException("connection reset"));
+        first.response().completeExceptionally(new IOException("connection reset"));
         Sent second = leader.next();
-        second.answer().completeExceptionally(new NotCommittedException("no leader"));
+        second.response().completeExceptionally(new NotCommittedException("no leader"));
         Sent third = leader.next();
         assertThat(List.of(second.batch(), third.batch())).containsOnly(first.batch());
-        leader.land(commits, third);
+        leader.commit(commits, third);
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
-    void anAttemptThatGetsNoAnswerIsMadeAgainWithTheSameSequence() throws Exception {
+    void retriesTimedOutAttemptWithSameSequence() throws Exception {
         GroupCommit commits = open(LONG, SHORT);
         var a = commits.propose(set("a"));
         Sent first = leader.next();
         Sent second = leader.next();
         assertThat(second.batch()).isEqualTo(first.batch());
-        leader.land(commits, first);
+        leader.commit(commits, first);
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
-    void anAttemptThatThrowsIsMadeAgain() throws Exception {
+    void retriesAttemptThatThrows() throws Exception {
         leader.throwOnce = true;
-        GroupCommit commits = patient();
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
-        leader.land(commits, leader.next());
+        leader.commit(commits, leader.next());
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
-    void aResentBatchThatLandsTwiceIsDoneOnce() throws Exception {
-        GroupCommit commits = patient();
+    void appliesDuplicateBatchOnce() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
-        first.answer().completeExceptionally(new IOException("connection reset"));
+        first.response().completeExceptionally(new IOException("connection reset"));
         Sent second = leader.next();
-        Applied once = leader.land(commits, first);
-        Applied twice = leader.land(commits, second);
+        Applied once = leader.commit(commits, first);
+        Applied twice = leader.commit(commits, second);
         assertThat(twice.state()).isEqualTo(once.state());
         assertThat(get(a).applied()).isSameAs(once);
     }
 
     @Test
-    void withoutAnyoneWhoCanHaveTakenItItIsNotCommitted() {
+    void reportsNotCommittedIfBatchWasNeverAccepted() {
         leader.failure = new NotCommittedException("there is no leader");
         GroupCommit commits = open(SHORT, LONG);
         assertFailed(commits.propose(set("a")), NotCommittedException.class);
@@ -208,41 +208,41 @@ class GroupCommitTest {
     }
 
     @Test
-    void whenSomebodyMayHaveTakenItTheOutcomeIsUnknown() {
+    void reportsUnknownOutcomeIfBatchMayBeAccepted() {
         leader.failure = new IOException("connection reset");
         GroupCommit commits = open(SHORT, LONG);
         assertFailed(commits.propose(set("a")), CommitUnknownException.class);
     }
 
     @Test
-    void oneAttemptThatMayHaveBeenTakenIsEnoughForAnUnknownOutcome() throws Exception {
+    void singleAmbiguousAttemptMakesOutcomeUnknown() throws Exception {
         GroupCommit commits = open(Duration.ofMillis(500), LONG);
         var a = commits.propose(set("a"));
         Sent first = leader.next();
         leader.failure = new NotCommittedException("there is no leader");
-        first.answer().completeExceptionally(new IOException("connection reset"));
+        first.response().completeExceptionally(new IOException("connection reset"));
         assertFailed(a, CommitUnknownException.class);
     }
 
     @Test
-    void anAnswerThatNeverComesEndsAtTheDeadline() {
+    void timesOutWithoutResponse() {
         GroupCommit commits = open(SHORT, LONG);
         assertFailed(commits.propose(set("a")), CommitUnknownException.class);
     }
 
     @Test
-    void aLateAnswerDoesNotPutOffTheDeadline() throws Exception {
+    void lateResponseDoesNotExtendDeadline() throws Exception {
         Duration deadline = Duration.ofSeconds(1);
         GroupCommit commits = open(deadline, LONG);
         long begin = System.nanoTime();
         var a = commits.propose(set("a"));
-        leader.next().answer().completeOnTimeout(null, 800, TimeUnit.MILLISECONDS);
+        leader.next().response().completeOnTimeout(null, 800, TimeUnit.MILLISECONDS);
         assertFailed(a, CommitUnknownException.class);
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(deadline, deadline.plusMillis(600));
     }
 
     @Test
-    void whatWaitedBehindALostBatchIsTriedForItsOwnTime() throws Exception {
+    void commandQueuedAfterLostBatchKeepsOwnDeadline() throws Exception {
         GroupCommit commits = open(Duration.ofSeconds(2), LONG);
         long begin = System.nanoTime();
         var lost = commits.propose(set("lost"));
@@ -255,14 +255,14 @@ class GroupCommitTest {
         assertFailed(soon, NotCommittedException.class);
         assertThat(late).isNotDone();
         leader.failure = null;
-        Sent last = leader.nextUnanswered();
+        Sent last = leader.nextPending();
         assertThat(last.batch()).isEqualTo(new Batch(SELF, 2, List.of(set("late"))));
-        leader.land(commits, last);
+        leader.commit(commits, last);
         assertThat(key(late)).isEqualTo("/late");
     }
 
     @Test
-    void aBatchThatWasAbandonedDisturbsNothingWhenItLandsLate() throws Exception {
+    void toleratesLateCommitOfAbandonedBatch() throws Exception {
         GroupCommit commits = open(Duration.ofMillis(300), LONG);
         var a = commits.propose(set("a"));
         Sent lost = leader.next();
@@ -270,9 +270,9 @@ class GroupCommitTest {
         var b = commits.propose(set("b"));
         Sent next = leader.next();
         assertThat(next.batch().sequence()).isGreaterThan(lost.batch().sequence());
-        leader.land(commits, lost);
+        leader.commit(commits, lost);
         assertThat(b).isNotDone();
-        leader.land(commits, next);
+        leader.commit(commits, next);
         assertThat(key(b)).isEqualTo("/b");
     }
 
@@ -283,74 +283,74 @@ class GroupCommitTest {
         Sent lost = leader.next();
         assertFailed(a, CommitUnknownException.class);
         var b = commits.propose(set("b"));
-        Applied after = leader.land(commits, leader.next());
+        Applied after = leader.commit(commits, leader.next());
         assertThat(key(b)).isEqualTo("/b");
-        assertThat(leader.land(commits, lost).state()).isEqualTo(after.state());
+        assertThat(leader.commit(commits, lost).state()).isEqualTo(after.state());
     }
 
     @Test
-    void batchesOfOthersAndOfAnEarlierLifeAreNotTakenForOnesOwn() throws Exception {
-        GroupCommit commits = patient();
+    void ignoresBatchesOfOtherMembersAndIncarnations() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent sent = leader.next();
         for (Origin other : List.of(
                 new Origin(SELF.member(), SELF.incarnation() - 1),
                 new Origin(ONE.members().getFirst().id(), 8))) {
-            commits.applied(new Batch(other, 1, List.of(set("x"))), List.of(new Command.Noted()), leader.applied);
+            commits.applied(new Batch(other, 1, List.of(set("x"))), List.of(new Command.NoResult()), leader.applied);
         }
         assertThat(a).isNotDone();
-        leader.land(commits, sent);
+        leader.commit(commits, sent);
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
-    void aSnapshotThatHoldsTheBatchLeavesItsOutcomeUnknownAndTheNextGoesOn() throws Exception {
-        GroupCommit commits = patient();
+    void snapshotContainingBatchReportsUnknownOutcomeAndContinues() throws Exception {
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
         commits.replaced(leader.take(first.batch()));
         assertFailed(a, CommitUnknownException.class);
         var b = commits.propose(set("b"));
-        leader.land(commits, leader.next());
+        leader.commit(commits, leader.next());
         assertThat(key(b)).isEqualTo("/b");
     }
 
     @Test
     void aSnapshotWithoutTheBatchChangesNothing() throws Exception {
-        GroupCommit commits = patient();
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
         commits.replaced(leader.applied);
         assertThat(a).isNotDone();
-        leader.land(commits, first);
+        leader.commit(commits, first);
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
     void aSnapshotBeforeAnythingWasProposedChangesNothing() throws Exception {
-        GroupCommit commits = patient();
+        GroupCommit commits = withLongTimeouts();
         commits.replaced(leader.applied);
         var a = commits.propose(set("a"));
-        leader.land(commits, leader.next());
+        leader.commit(commits, leader.next());
         assertThat(key(a)).isEqualTo("/a");
     }
 
     @Test
-    void closingFailsWhatIsUnderWayAndWhatWaits() throws Exception {
-        GroupCommit commits = patient();
-        var underWay = commits.propose(set("a"));
+    void closeFailsInFlightAndQueuedCommands() throws Exception {
+        GroupCommit commits = withLongTimeouts();
+        var inFlight = commits.propose(set("a"));
         var _ = leader.next();
         var waits = commits.propose(set("b"));
         commits.close();
-        assertFailed(underWay, CommitUnknownException.class);
+        assertFailed(inFlight, CommitUnknownException.class);
         assertFailed(waits, NotCommittedException.class);
-        assertRefused(commits.propose(set("c")), "etcdserver: server stopped");
+        assertRejected(commits.propose(set("c")), "etcdserver: server stopped");
         assertThat(commits.pending()).isZero();
         assertThat(commits.failed()).isEqualTo(3);
     }
 
     @Test
-    void closingBeforeTheStartFailsWhatWaits() {
+    void closeBeforeStartFailsQueuedCommands() {
         GroupCommit commits = new GroupCommit(SELF, leader, limits(LONG), LONG);
         var waits = commits.propose(set("a"));
         commits.close();
@@ -358,16 +358,16 @@ class GroupCommitTest {
     }
 
     @Test
-    void closingTwiceIsClosingOnce() {
-        GroupCommit commits = patient();
+    void closeIsIdempotent() {
+        GroupCommit commits = withLongTimeouts();
         commits.close();
         commits.close();
-        assertRefused(commits.propose(set("a")), "etcdserver: server stopped");
+        assertRejected(commits.propose(set("a")), "etcdserver: server stopped");
     }
 
     /** Returns the number of commands per batch when commands of these sizes are queued. */
     private List<Integer> sizesOfBatches(int... sizes) throws InterruptedException {
-        GroupCommit commits = patient();
+        GroupCommit commits = withLongTimeouts();
         var _ = commits.propose(set("first"));
         Sent last = leader.next();
         for (int size : sizes) {
@@ -375,20 +375,20 @@ class GroupCommitTest {
         }
         List<Integer> batches = new ArrayList<>();
         for (int seen = 0; seen < sizes.length; seen += batches.getLast()) {
-            leader.land(commits, last);
+            leader.commit(commits, last);
             last = leader.next();
             batches.add(last.batch().commands().size());
         }
-        leader.land(commits, last);
+        leader.commit(commits, last);
         return batches;
     }
 
-    private GroupCommit patient() {
+    private GroupCommit withLongTimeouts() {
         return open(LONG, LONG);
     }
 
     private GroupCommit open(Duration requestTimeout, Duration attempt) {
-        leader.applied = new Applied(State.founding(ONE), 0, 0);
+        leader.applied = new Applied(State.initial(ONE), 0, 0);
         GroupCommit commits = new GroupCommit(SELF, leader, limits(attempt), requestTimeout);
         opened.add(commits);
         commits.start();
@@ -410,13 +410,13 @@ class GroupCommitTest {
     }
 
     private static Command<KeyOutcome> set(String name) {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of("/" + name), new Content.Value(Bytes.of("")), Expiry.NEVER), NOW);
     }
 
     /** Returns a command whose key and value total {@code bytes}. */
     private static Command<KeyOutcome> sized(int bytes) {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of("/k"), new Content.Value(Bytes.of("v".repeat(bytes - 2))), Expiry.NEVER),
                 NOW);
     }
@@ -429,11 +429,11 @@ class GroupCommitTest {
         return ((KeyOutcome.Done) get(future).outcome()).event().node().key().toString();
     }
 
-    private static void assertFailed(CompletableFuture<Committed<KeyOutcome>> future, Class<? extends Exception> why) {
-        assertThatThrownBy(() -> get(future)).hasCauseExactlyInstanceOf(why);
+    private static void assertFailed(CompletableFuture<Committed<KeyOutcome>> future, Class<? extends Exception> reason) {
+        assertThatThrownBy(() -> get(future)).hasCauseExactlyInstanceOf(reason);
     }
 
-    private static void assertRefused(CompletableFuture<Committed<KeyOutcome>> future, String message) {
+    private static void assertRejected(CompletableFuture<Committed<KeyOutcome>> future, String message) {
         assertThat(future).isCompletedExceptionally();
         assertThatThrownBy(() -> get(future))
                 .hasCauseExactlyInstanceOf(NotCommittedException.class)

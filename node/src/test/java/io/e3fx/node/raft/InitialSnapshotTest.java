@@ -38,7 +38,7 @@ class InitialSnapshotTest {
     private Path folder;
 
     @Test
-    void foundersBeginWithTheKeysOfAnotherCluster() throws Exception {
+    void bootstrapsWithKeysOfAnotherCluster() throws Exception {
         Path saved = folder.resolve("saved");
         State before = save(saved);
         try (RaftCluster cluster = new RaftCluster(folder.resolve("new"), 3, NO_SNAPSHOTS)) {
@@ -73,20 +73,20 @@ class InitialSnapshotTest {
     }
 
     @Test
-    void whatIsNoSnapshotIsRefusedAndTheMemberCanBeginLater() throws Exception {
+    void rejectsInvalidSnapshotAndAllowsRetry() throws Exception {
         Path saved = folder.resolve("saved");
         State before = save(saved);
         byte[] whole = Files.readAllBytes(saved);
         try (RaftCluster cluster = new RaftCluster(folder.resolve("new"), 1, NO_SNAPSHOTS)) {
             cluster.initial = Optional.of(new InitialSnapshot(saved));
             Files.delete(saved);
-            assertRefused(cluster, "--initial-snapshot " + saved + " does not exist");
+            assertRejected(cluster, "--initial-snapshot " + saved + " does not exist");
             Files.writeString(saved, "something else");
-            assertRefused(cluster, "not an etcd snapshot");
-            byte[] damaged = whole.clone();
-            damaged[damaged.length - 40] ^= 1;
-            Files.write(saved, damaged);
-            assertRefused(cluster, "cannot be read as a snapshot");
+            assertRejected(cluster, "not an etcd snapshot");
+            byte[] corrupt = whole.clone();
+            corrupt[corrupt.length - 40] ^= 1;
+            Files.write(saved, corrupt);
+            assertRejected(cluster, "cannot be read as a snapshot");
 
             Files.write(saved, whole);
             cluster.startAll();
@@ -95,8 +95,8 @@ class InitialSnapshotTest {
         }
     }
 
-    private static void assertRefused(RaftCluster cluster, String why) {
-        assertThatThrownBy(cluster::startAll).isInstanceOf(IOException.class).hasMessageContaining(why);
+    private static void assertRejected(RaftCluster cluster, String reason) {
+        assertThatThrownBy(cluster::startAll).isInstanceOf(IOException.class).hasMessageContaining(reason);
     }
 
     /** Saves a cluster with v2 and v3 keys, and an alarm for a member that the new cluster lacks. */
@@ -106,10 +106,10 @@ class InitialSnapshotTest {
             MemberId id = cluster.leader();
             propose(cluster, new Command.RaiseFormat(DataFormat.TWO, RaftCluster.NOW));
             cluster.set(id, "/a", "1");
-            ask(cluster, new V3Request.LeaseGrant(LEASE, 60));
-            ask(cluster, put("k", "1"));
-            ask(cluster, put("k", "2"));
-            ask(cluster, new V3Request.Arm(new Alarm(id.value(), Alarm.Kind.NOSPACE)));
+            sendRequest(cluster, new V3Request.LeaseGrant(LEASE, 60));
+            sendRequest(cluster, put("k", "1"));
+            sendRequest(cluster, put("k", "2"));
+            sendRequest(cluster, new V3Request.Arm(new Alarm(id.value(), Alarm.Kind.NOSPACE)));
             Administration.Snapshot taken =
                     cluster.member(id).administration().takeSnapshot().get(30, TimeUnit.SECONDS);
             Files.copy(taken.file(), target);
@@ -121,8 +121,8 @@ class InitialSnapshotTest {
         return new V3Request.Put(ByteString.of(key), ByteString.of(value), LEASE, Set.of());
     }
 
-    private static void ask(RaftCluster cluster, V3Request<?> request) throws Exception {
-        propose(cluster, new Command.OfV3<>(request, RaftCluster.NOW));
+    private static void sendRequest(RaftCluster cluster, V3Request<?> request) throws Exception {
+        propose(cluster, new Command.V3Operation<>(request, RaftCluster.NOW));
     }
 
     private static void propose(RaftCluster cluster, Command<?> command) throws Exception {

@@ -61,7 +61,7 @@ final class InjectedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("cuts")
-    void aLeaderThatIsCutOffLosesTheLeadershipAndFollowsWhenItIsHealed(Effect cut) throws Exception {
+    void partitionedLeaderStepsDownAndRejoinsAsFollower(Effect cut) throws Exception {
         MemberId old = cluster.leader();
         // An earlier read must not vouch for a later one.
         cluster.member(old).readBarrier().get(30, TimeUnit.SECONDS);
@@ -84,7 +84,7 @@ final class InjectedFaultsTest {
     }
 
     @Test
-    void aFaultEndsByItself() throws Exception {
+    void faultExpiresAutomatically() throws Exception {
         MemberId follower = cluster.follower();
         cluster.faults
                 .get(follower)
@@ -94,7 +94,7 @@ final class InjectedFaultsTest {
     }
 
     @Test
-    void callsOfOneMemberMayBeLostAndThoseOfTheOtherNot() throws Exception {
+    void dropsCallsInOnlyOneDirection() throws Exception {
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();
         begin(follower, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
@@ -112,7 +112,7 @@ final class InjectedFaultsTest {
     }
 
     @Test
-    void aDelayedFollowerIsSlowAndTheOthersGoOn() throws Exception {
+    void delayedFollowerDoesNotBlockOthers() throws Exception {
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();
         Duration delay = Duration.ofMillis(100);
@@ -147,14 +147,14 @@ final class InjectedFaultsTest {
     }
 
     @Test
-    void aTransferWithoutAResponseIsResolvedByWhoLeads() throws Exception {
+    void resolvesLostTransferResponseByCheckingLeader() throws Exception {
         MemberId leader = cluster.leader();
-        MemberId asked = cluster.follower();
+        MemberId contacted = cluster.follower();
         // The request is lost. The next call after the healing breaks the connection, so that its outcome is unknown.
-        begin(asked, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
+        begin(contacted, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
         CompletableFuture<Leadership> transfer =
-                cluster.member(asked).administration().makeLeader(leader);
-        cluster.faults.get(asked).heal();
+                cluster.member(contacted).administration().makeLeader(leader);
+        cluster.faults.get(contacted).heal();
 
         assertThat(transfer.get(30, TimeUnit.SECONDS).leader()).contains(leader);
     }

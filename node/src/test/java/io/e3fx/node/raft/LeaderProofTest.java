@@ -24,18 +24,18 @@ class LeaderProofTest {
     private static final MemberId E = new MemberId(5);
     private static final DataId DATA = new DataId(9);
 
-    private final Map<MemberId, CompletableFuture<Term>> asked = new HashMap<>();
+    private final Map<MemberId, CompletableFuture<Term>> probed = new HashMap<>();
     private VoterConfiguration voters = leading(Set.of(A, B, C), Set.of());
     private Runnable whenSlow = () -> {};
     private final LeaderProof leader = new LeaderProof(A, () -> voters, new LeaderProof.Peers() {
         @Override
         public CompletableFuture<Term> term(MemberId voter) {
-            return asked.computeIfAbsent(voter, _ -> new CompletableFuture<>());
+            return probed.computeIfAbsent(voter, _ -> new CompletableFuture<>());
         }
 
         @Override
-        public boolean isOf(MemberId voter, Term answer) {
-            return answer.member().equals(voter) && answer.data().equals(DATA);
+        public boolean isFrom(MemberId voter, Term reply) {
+            return reply.member().equals(voter) && reply.data().equals(DATA);
         }
 
         @Override
@@ -45,145 +45,145 @@ class LeaderProofTest {
     });
 
     @Test
-    void aMajorityInNoLaterTermProvesIt() {
+    void succeedsIfMajorityHasNoLaterTerm() {
         CompletableFuture<Void> proof = confirm();
         assertThat(proof).isNotDone();
 
-        answer(B, TERM);
+        reply(B, TERM);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void oneThatHasNotHeardOfTheTermHasVotedInNoLaterOneEither() {
+    void countsVoterInEarlierTerm() {
         CompletableFuture<Void> proof = confirm();
 
-        answer(C, TERM - 2);
+        reply(C, TERM - 2);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void laterTermsAndSilenceProveNothing() {
+    void doesNotCountLaterTermsOrMissingResponses() {
         CompletableFuture<Void> proof = confirm();
 
-        answer(B, TERM + 1);
+        reply(B, TERM + 1);
         assertThat(proof).isNotDone();
-        asked.get(C).completeExceptionally(new IOException("no connection"));
+        probed.get(C).completeExceptionally(new IOException("no connection"));
 
         assertUncertain(proof);
     }
 
     /** The member may have voted from a different data directory. */
     @Test
-    void anotherDataDirectoryUnderTheSameNameProvesNothing() {
+    void ignoresVoterWithDifferentDataDirectory() {
         CompletableFuture<Void> proof = confirm();
 
-        asked.get(B).complete(new Term(B, new DataId(10), TERM));
-        asked.get(C).complete(new Term(C, new DataId(10), TERM));
+        probed.get(B).complete(new Term(B, new DataId(10), TERM));
+        probed.get(C).complete(new Term(C, new DataId(10), TERM));
 
         assertUncertain(proof);
     }
 
     /** This happens when an address points to the wrong member. */
     @Test
-    void oneThatAnswersForAnotherIsNotCounted() {
+    void ignoresResponseFromWrongMember() {
         voters = leading(Set.of(A, B, C, D, E), Set.of());
         CompletableFuture<Void> proof = confirm();
 
-        answer(B, TERM);
-        asked.get(C).complete(new Term(B, DATA, TERM));
+        reply(B, TERM);
+        probed.get(C).complete(new Term(B, DATA, TERM));
         assertThat(proof).isNotDone();
-        answer(D, TERM);
+        reply(D, TERM);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void itIsOverWhenNoMajorityCanAgreeAnyMore() {
+    void failsOnceMajorityIsImpossible() {
         voters = leading(Set.of(A, B, C, D, E), Set.of());
         CompletableFuture<Void> proof = confirm();
 
-        answer(B, TERM + 1);
-        answer(C, TERM + 1);
+        reply(B, TERM + 1);
+        reply(C, TERM + 1);
         assertThat(proof).isNotDone();
-        answer(D, TERM + 1);
+        reply(D, TERM + 1);
 
         assertUncertain(proof);
     }
 
     @Test
-    void aloneItIsItsOwnMajority() {
+    void singleVoterIsMajority() {
         voters = leading(Set.of(A), Set.of());
 
         assertThat(confirm()).isCompleted();
-        assertThat(asked).isEmpty();
+        assertThat(probed).isEmpty();
     }
 
     @Test
-    void ofFiveThreeAreNeeded() {
+    void requiresThreeOfFiveVoters() {
         voters = leading(Set.of(A, B, C, D, E), Set.of());
         CompletableFuture<Void> proof = confirm();
 
-        answer(B, TERM);
+        reply(B, TERM);
         assertThat(proof).isNotDone();
-        answer(C, TERM);
+        reply(C, TERM);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void duringAChangeOfTheVotersAMajorityOfBothIsNeeded() {
+    void requiresBothMajoritiesDuringVoterChange() {
         voters = leading(Set.of(A, B, C), Set.of(A, D, E));
         CompletableFuture<Void> proof = confirm();
 
-        answer(B, TERM);
-        answer(C, TERM);
+        reply(B, TERM);
+        reply(C, TERM);
         assertThat(proof).isNotDone();
-        answer(D, TERM);
+        reply(D, TERM);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void aLeaderThatHasNoVoteAnyMoreIsNotCounted() {
+    void doesNotCountNonVotingLeader() {
         voters = leading(Set.of(B, C, D), Set.of());
         CompletableFuture<Void> proof = confirm();
 
-        answer(B, TERM);
+        reply(B, TERM);
         assertThat(proof).isNotDone();
-        answer(C, TERM);
+        reply(C, TERM);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void whoDoesNotLeadOrLeadsInAnotherTermAsksNobody() {
+    void sendsNoRequestsUnlessLeaderInSameTerm() {
         voters = new VoterConfiguration(false, TERM, Set.of(A, B, C), Set.of(), true);
         assertUncertain(confirm());
 
         voters = new VoterConfiguration(true, TERM + 2, Set.of(A, B, C), Set.of(), true);
         assertUncertain(confirm());
-        assertThat(asked).isEmpty();
+        assertThat(probed).isEmpty();
     }
 
     @Test
-    void theNextProofAsksOnlyTheLastMajority() {
+    void nextProofProbesOnlyTheLastMajority() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
-        assertThat(asked).containsOnlyKeys(C);
+        assertThat(probed).containsOnlyKeys(C);
         assertThat(proof).isNotDone();
 
-        answer(C, TERM);
+        reply(C, TERM);
 
         assertThat(proof).isCompleted();
     }
 
     @Test
-    void theOthersAreAskedWhenTheLastMajorityDisagrees() {
+    void probesOtherVotersWhenTheLastMajorityDisagrees() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
 
-        answer(C, TERM + 1);
-        answer(B, TERM + 1);
+        reply(C, TERM + 1);
+        reply(B, TERM + 1);
 
         assertUncertain(proof);
     }
@@ -193,29 +193,29 @@ class LeaderProofTest {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
 
         whenSlow.run();
-        answer(B, TERM);
+        reply(B, TERM);
 
         assertThat(proof).isCompleted();
-        asked.clear();
+        probed.clear();
         assertThat(confirm()).isNotDone();
-        assertThat(asked).containsOnlyKeys(B);
+        assertThat(probed).containsOnlyKeys(B);
     }
 
     @Test
-    void allAreAskedWhenTheLastMajorityIsNoneAnyMore() {
+    void queriesAllVotersIfLastMajorityIsObsolete() {
         var _ = confirm();
-        answer(C, TERM);
-        asked.clear();
+        reply(C, TERM);
+        probed.clear();
         voters = leading(Set.of(A, B, D), Set.of());
 
         assertThat(confirm()).isNotDone();
-        assertThat(asked).containsOnlyKeys(B, D);
+        assertThat(probed).containsOnlyKeys(B, D);
     }
 
     private CompletableFuture<Void> confirmAfterAMajorityWith(MemberId voter) {
         var _ = confirm();
-        answer(voter, TERM);
-        asked.clear();
+        reply(voter, TERM);
+        probed.clear();
         return confirm();
     }
 
@@ -223,8 +223,8 @@ class LeaderProofTest {
         return leader.confirm(TERM);
     }
 
-    private void answer(MemberId voter, long term) {
-        asked.get(voter).complete(new Term(voter, DATA, term));
+    private void reply(MemberId voter, long term) {
+        probed.get(voter).complete(new Term(voter, DATA, term));
     }
 
     private static VoterConfiguration leading(Set<MemberId> current, Set<MemberId> previous) {

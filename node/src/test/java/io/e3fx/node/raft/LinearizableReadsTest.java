@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 final class LinearizableReadsTest {
-    private static final int UNDER_WAY = 500;
+    private static final int IN_FLIGHT = 500;
 
     @TempDir
     private Path folder;
@@ -42,7 +42,7 @@ final class LinearizableReadsTest {
     private RaftCluster cluster;
 
     /** The highest Raft index returned in any response. */
-    private final AtomicLong answered = new AtomicLong();
+    private final AtomicLong acknowledged = new AtomicLong();
 
     private final Map<MemberId, AtomicLong> reads = new ConcurrentHashMap<>();
     private final List<String> stale = new CopyOnWriteArrayList<>();
@@ -64,7 +64,7 @@ final class LinearizableReadsTest {
     }
 
     @Test
-    void noReadMissesWhatWasAnsweredBeforeItBegan() throws Exception {
+    void readsSeeAllPreviouslyAcknowledgedWrites() throws Exception {
         List<Thread> threads = cluster.ids().stream()
                 .flatMap(id -> List.of(
                         Thread.ofPlatform().unstarted(() -> readThrough(id)),
@@ -73,10 +73,10 @@ final class LinearizableReadsTest {
                 .toList();
         threads.forEach(Thread::start);
         try {
-            cutOffAndHeal(cluster.leader());
+            partitionAndHeal(cluster.leader());
             stopAndStart(cluster.leader());
-            handOver(cluster.leader(), cluster.follower());
-            cutOffAndHeal(cluster.leader());
+            transferLeadership(cluster.leader(), cluster.follower());
+            partitionAndHeal(cluster.leader());
         } finally {
             stopping = true;
             for (Thread thread : threads) {
@@ -87,7 +87,7 @@ final class LinearizableReadsTest {
         assertThat(cluster.failures).isEmpty();
     }
 
-    private void cutOffAndHeal(MemberId old) {
+    private void partitionAndHeal(MemberId old) {
         Fault fault = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
         assertThat(cluster.faults.get(old).begin(fault, Duration.ofMinutes(1))).isTrue();
         RaftCluster.await("another leader than " + old, () -> othersFollowAnother(old));
@@ -104,15 +104,15 @@ final class LinearizableReadsTest {
         awaitReads(old);
     }
 
-    private void handOver(MemberId old, MemberId next) {
+    private void transferLeadership(MemberId old, MemberId next) {
         var _ = cluster.member(old).administration().makeLeader(next);
         awaitWrites();
         awaitReads(old);
     }
 
     private void awaitWrites() {
-        long before = answered.get();
-        RaftCluster.await("writes", () -> answered.get() > before + 20);
+        long before = acknowledged.get();
+        RaftCluster.await("writes", () -> acknowledged.get() > before + 20);
     }
 
     private void awaitReads(MemberId through) {
@@ -130,20 +130,20 @@ final class LinearizableReadsTest {
 
     /** Keeps starting reads without waiting for earlier ones. */
     private void readThrough(MemberId id) {
-        Semaphore room = new Semaphore(UNDER_WAY);
+        Semaphore permits = new Semaphore(IN_FLIGHT);
         while (!stopping) {
             RaftConsensus member = cluster.member(id);
             if (member != null) {
-                room.acquireUninterruptibly();
-                long before = answered.get();
+                permits.acquireUninterruptibly();
+                long before = acknowledged.get();
                 var _ = member.readBarrier().whenComplete((read, failure) -> {
                     check(id, before, read, failure);
-                    room.release();
+                    permits.release();
                 });
             }
             LockSupport.parkNanos(1_000_000); // Leave CPU time for the members.
         }
-        room.acquireUninterruptibly(UNDER_WAY);
+        permits.acquireUninterruptibly(IN_FLIGHT);
     }
 
     private void check(MemberId id, long before, @Nullable Applied read, @Nullable Throwable failure) {
@@ -153,7 +153,7 @@ final class LinearizableReadsTest {
         if (read.raftIndex() < before) {
             stale.add(id + " answered with " + read.raftIndex() + " after " + before);
         }
-        answered.accumulateAndGet(read.raftIndex(), Math::max);
+        acknowledged.accumulateAndGet(read.raftIndex(), Math::max);
         reads.get(id).incrementAndGet();
     }
 
@@ -161,7 +161,7 @@ final class LinearizableReadsTest {
         while (!stopping) {
             try {
                 long index = cluster.set(id, "/a", "x").applied().raftIndex();
-                answered.accumulateAndGet(index, Math::max);
+                acknowledged.accumulateAndGet(index, Math::max);
             } catch (Exception _) {
                 // The member is partitioned or stopped; try again.
                 LockSupport.parkNanos(1_000_000);

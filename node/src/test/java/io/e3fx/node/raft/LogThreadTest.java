@@ -13,7 +13,7 @@ class LogThreadTest {
     private final LogThread log = new LogThread();
 
     @Test
-    void aThreadThatWaitsForWorkEnds() throws Exception {
+    void interruptsIdleThread() throws Exception {
         Thread waiting = Thread.ofPlatform().start(() -> {
             var _ = log.flush(1);
             try {
@@ -23,33 +23,33 @@ class LogThreadTest {
             }
         });
         RaftCluster.await("it waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
-        log.endIfIdle();
+        log.interruptIfIdle();
         waiting.join();
     }
 
     @Test
-    void aThreadThatIsBusyIsLeftAlone() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
+    void doesNotInterruptBusyThread() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch isAsked = new CountDownLatch(1);
         boolean[] wasInterrupted = {true};
         Thread busy = Thread.ofPlatform().start(() -> {
             var _ = log.flush(1);
-            begun.countDown();
+            started.countDown();
             while (isAsked.getCount() > 0) {
                 Thread.onSpinWait();
             }
             wasInterrupted[0] = Thread.currentThread().isInterrupted();
         });
-        begun.await();
-        log.endIfIdle();
+        started.await();
+        log.interruptIfIdle();
         isAsked.countDown();
         busy.join();
         assertThat(wasInterrupted[0]).isFalse();
     }
 
     @Test
-    void aMemberThatNeverWroteHasNoneToEnd() {
-        log.endIfIdle();
+    void doesNothingBeforeFirstWrite() {
+        log.interruptIfIdle();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 }

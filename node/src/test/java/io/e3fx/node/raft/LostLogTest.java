@@ -150,7 +150,7 @@ class LostLogTest {
     }
 
     @Test
-    void forceNewClusterStartsFromWhatIsLeft() throws Exception {
+    void forceNewClusterStartsFromRemainingData() throws Exception {
         takeSnapshot();
         for (int i = 0; i < 10; i++) {
             cluster.set(id, "/lost", "v" + i);

@@ -20,7 +20,7 @@ class MeasurementsTest {
     Path folder;
 
     @Test
-    void theLeaderTimesTheAnswersOfEachFollower() throws Exception {
+    void leaderMeasuresRoundTripPerFollower() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -31,15 +31,15 @@ class MeasurementsTest {
             for (MemberId follower : followers) {
                 RaftCluster.await(
                         "answers of " + follower,
-                        () -> measured.answered(follower) > 0 && measured.heartbeats(follower) > 0);
+                        () -> measured.responded(follower) > 0 && measured.heartbeats(follower) > 0);
             }
-            assertThat(measured.answered(leader)).isZero();
+            assertThat(measured.responded(leader)).isZero();
             assertThat(measured.longest.get()).isLessThan(Duration.ofMinutes(1));
         }
     }
 
     @Test
-    void aFollowerThatIsDownFailsAndTheOtherDoesNot() throws Exception {
+    void countsFailuresOnlyForStoppedFollower() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -48,7 +48,7 @@ class MeasurementsTest {
             cluster.set(leader, "/a", "1");
             RaftCluster.await(
                     "both are up",
-                    () -> cluster.ids().stream().allMatch(id -> id.equals(leader) || measured.answered(id) > 0));
+                    () -> cluster.ids().stream().allMatch(id -> id.equals(leader) || measured.responded(id) > 0));
             MemberId other = cluster.ids().stream()
                     .filter(id -> !id.equals(leader) && !id.equals(down))
                     .findAny()
@@ -63,7 +63,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void forcingTheLogAndSnapshotsAreTimedOnEachMember() throws Exception {
+    void measuresLogSyncsAndSnapshotsOnEachMember() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, SNAPSHOT_ENTRIES)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -73,7 +73,7 @@ class MeasurementsTest {
             for (MemberId id : cluster.ids()) {
                 CountedMeasurements measured = cluster.measured.get(id);
                 RaftCluster.await("a snapshot of " + id, () -> measured.snapshots.get() > 0);
-                assertThat(measured.forced.get()).isPositive();
+                assertThat(measured.synced.get()).isPositive();
             }
         }
     }

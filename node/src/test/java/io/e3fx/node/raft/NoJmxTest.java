@@ -11,7 +11,7 @@ import org.junit.jupiter.api.parallel.Resources;
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class NoJmxTest {
     @Test
-    void beansAreThereAgainAfterTheStart() {
+    void restoresJmxAfterStartup() {
         try (var _ = NoJmx.duringStart()) {
             assertThatThrownBy(MBeanServerFactory::newMBeanServer)
                     .hasMessageContaining("JMX is disabled while a member starts");

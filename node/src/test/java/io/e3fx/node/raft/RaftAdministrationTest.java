@@ -36,13 +36,13 @@ class RaftAdministrationTest {
     private static final long NO_SNAPSHOTS = 1_000_000;
 
     /** Enough concurrent writes to put several in each batch. */
-    private static final int UNDER_WAY = 30;
+    private static final int IN_FLIGHT = 30;
 
     @TempDir
     Path folder;
 
     @Test
-    void leadershipGoesRoundUnderLoadAndNothingIsLostOrDoubled() throws Exception {
+    void transfersUnderLoadWithoutLosingOrDuplicatingWrites() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.leader();
@@ -51,8 +51,8 @@ class RaftAdministrationTest {
                 for (int round = 0; round < 2; round++) {
                     for (MemberId next : cluster.ids()) {
                         load.awaitSomeMore();
-                        MemberId asked = cluster.ids().get(round);
-                        RaftCluster.await(next + " leads", () -> isMadeLeader(cluster, asked, next));
+                        MemberId contacted = cluster.ids().get(round);
+                        RaftCluster.await(next + " leads", () -> isMadeLeader(cluster, contacted, next));
                     }
                 }
                 load.awaitSomeMore();
@@ -65,7 +65,7 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void whoLeadsAlreadyIsLeaderAtOnce() throws Exception {
+    void transferToCurrentLeaderSucceedsImmediately() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -75,7 +75,7 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void whoIsNoVoterOrDownIsRefusedAndTheLeaderStays() throws Exception {
+    void rejectsTransferToNonVoterOrStoppedMember() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             // A member counts as down after one election timeout, so the test waits that long.
             cluster.election = Duration.ofSeconds(5);
@@ -90,10 +90,10 @@ class RaftAdministrationTest {
                     .orElseThrow();
             RaftCluster.await(
                     "the leader misses " + down,
-                    () -> follower(cluster, leader, down).sinceAnswer().compareTo(cluster.election) > 0);
-            for (MemberId asked : List.of(leader, other)) {
-                assertRefused(cluster, asked, down, "is not responding to the leader");
-                assertRefused(cluster, asked, new MemberId(7), "not a voting member: 7");
+                    () -> follower(cluster, leader, down).sinceResponse().compareTo(cluster.election) > 0);
+            for (MemberId contacted : List.of(leader, other)) {
+                assertRejected(cluster, contacted, down, "is not responding to the leader");
+                assertRejected(cluster, contacted, new MemberId(7), "not a voting member: 7");
             }
             assertThat(cluster.leader()).isEqualTo(leader);
             cluster.set(other, "/still", "writable");
@@ -101,16 +101,16 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void withoutALeaderThereIsNobodyToAsk() throws Exception {
+    void transferFailsWithoutLeader() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             MemberId alone = cluster.ids().getFirst();
             cluster.start(alone);
-            assertRefused(cluster, alone, alone, "this member has no leader");
+            assertRejected(cluster, alone, alone, "this member has no leader");
         }
     }
 
     @Test
-    void aSnapshotTakenByHandIsThatOfTheState() throws Exception {
+    void manualSnapshotMatchesState() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -131,7 +131,7 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void aMemberThatStopsLeavesASnapshotWithAllThatItHas() throws Exception {
+    void takesSnapshotOnShutdown() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -148,7 +148,7 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void aSnapshotThatTheDiskRefusesFails() throws Exception {
+    void snapshotFailsOnDiskError() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -160,7 +160,7 @@ class RaftAdministrationTest {
     }
 
     @Test
-    void theLeaderKnowsItsFollowersAndTheyKnowNone() throws Exception {
+    void onlyLeaderReportsFollowers() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
             cluster.startAll();
@@ -176,7 +176,7 @@ class RaftAdministrationTest {
                             .toList());
             assertThat(details.followers())
                     .allMatch(one -> one.nextIndex() == one.matchIndex() + 1)
-                    .allMatch(one -> one.sinceAnswer().compareTo(Duration.ofSeconds(30)) < 0);
+                    .allMatch(one -> one.sinceResponse().compareTo(Duration.ofSeconds(30)) < 0);
             RaftDetails.Log log = details.log();
             assertThat(log.first()).isZero();
             assertThat(log.snapshot()).isEqualTo(-1);
@@ -207,14 +207,14 @@ class RaftAdministrationTest {
         });
     }
 
-    private static Leadership makeLeader(RaftCluster cluster, MemberId asked, MemberId next) throws Exception {
-        return cluster.member(asked).administration().makeLeader(next).get(30, TimeUnit.SECONDS);
+    private static Leadership makeLeader(RaftCluster cluster, MemberId contacted, MemberId next) throws Exception {
+        return cluster.member(contacted).administration().makeLeader(next).get(30, TimeUnit.SECONDS);
     }
 
     /** On a busy machine a transfer may time out, which must be harmless. */
-    private static boolean isMadeLeader(RaftCluster cluster, MemberId asked, MemberId next) {
+    private static boolean isMadeLeader(RaftCluster cluster, MemberId contacted, MemberId next) {
         try {
-            assertThat(makeLeader(cluster, asked, next).leader()).contains(next);
+            assertThat(makeLeader(cluster, contacted, next).leader()).contains(next);
             return true;
         } catch (Exception e) {
             assertThat(e.getCause()).isInstanceOfAny(NotPossibleException.class, TimeoutException.class);
@@ -222,11 +222,11 @@ class RaftAdministrationTest {
         }
     }
 
-    private static void assertRefused(RaftCluster cluster, MemberId asked, MemberId next, String why) {
-        assertThatThrownBy(() -> makeLeader(cluster, asked, next))
+    private static void assertRejected(RaftCluster cluster, MemberId contacted, MemberId next, String reason) {
+        assertThatThrownBy(() -> makeLeader(cluster, contacted, next))
                 .hasRootCauseInstanceOf(NotPossibleException.class)
                 .rootCause()
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
     }
 
     private List<Path> snapshotFiles(MemberId id) throws Exception {
@@ -236,7 +236,7 @@ class RaftAdministrationTest {
     }
 
     private static Command<KeyOutcome> inOrder() {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.CreateInOrder(KeyPath.of("/queue"), new Content.Value(Bytes.of("x")), Expiry.NEVER),
                 RaftCluster.NOW);
     }
@@ -265,7 +265,7 @@ class RaftAdministrationTest {
             try {
                 while (!stopping) {
                     List<CompletableFuture<Committed<KeyOutcome>>> round = new ArrayList<>();
-                    for (int i = 0; i < UNDER_WAY; i++) {
+                    for (int i = 0; i < IN_FLIGHT; i++) {
                         MemberId through = cluster.ids().get(i % cluster.ids().size());
                         round.add(cluster.member(through).propose(inOrder()));
                     }
@@ -282,7 +282,7 @@ class RaftAdministrationTest {
 
         void awaitSomeMore() {
             long before = done;
-            RaftCluster.await("more writes", () -> done > before + UNDER_WAY || ended.isDone());
+            RaftCluster.await("more writes", () -> done > before + IN_FLIGHT || ended.isDone());
         }
 
         long stop() throws Exception {

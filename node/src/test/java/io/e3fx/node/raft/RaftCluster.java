@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -72,7 +72,7 @@ public final class RaftCluster implements AutoCloseable {
     /** The election timeout for a test that needs one leader throughout. With the default, a pause of the JVM deposes it. */
     static final Duration KEEPS_FIRST_LEADER = Duration.ofMinutes(2);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Uses small log segments, so that snapshots actually cause a purge. */
     private static final RaftLimits LIMITS = new RaftLimits(
@@ -87,8 +87,8 @@ public final class RaftCluster implements AutoCloseable {
             Duration.ofMillis(20),
             new MembershipLimits(
                     Duration.ofMillis(20),
-                    new MembershipLimits.Pace(Duration.ofMillis(100), Duration.ofMillis(20), Duration.ofSeconds(5)),
-                    new MembershipLimits.Patience(
+                    new MembershipLimits.HandshakeIntervals(Duration.ofMillis(100), Duration.ofMillis(20), Duration.ofSeconds(5)),
+                    new MembershipLimits.VoterTimeouts(
                             Duration.ofMillis(300), Duration.ofSeconds(3), Duration.ofMillis(200)),
                     Duration.ZERO,
                     Duration.ofSeconds(1),
@@ -97,15 +97,15 @@ public final class RaftCluster implements AutoCloseable {
 
     private final Path folder;
     private final long snapshotEntries;
-    private final Founders founders;
-    private final Membership founding;
+    private final InitialMembers initialMembers;
+    private final Membership initialMembership;
     private final Map<MemberId, MemberUrl> urls = new ConcurrentHashMap<>();
     private final Map<MemberId, RaftConsensus> running = new ConcurrentHashMap<>();
     private final Map<MemberId, Long> starts = new HashMap<>();
     private final Map<MemberId, PeerTls> tls = new HashMap<>();
 
     /** Additional listen URLs, by member. */
-    public final Map<MemberId, MemberUrl> further = new HashMap<>();
+    public final Map<MemberId, MemberUrl> extraListenUrls = new HashMap<>();
 
     public final List<String> failures = new CopyOnWriteArrayList<>();
     final Set<MemberId> removed = ConcurrentHashMap.newKeySet();
@@ -140,19 +140,19 @@ public final class RaftCluster implements AutoCloseable {
         for (int i = 1; i <= members; i++) {
             peerUrls.put("m" + i, List.of(freeUrl()));
         }
-        this.founders = new Founders("test", peerUrls);
-        this.founding = founders.membership();
-        founding.members()
+        this.initialMembers = new InitialMembers("test", peerUrls);
+        this.initialMembership = initialMembers.membership();
+        initialMembership.members()
                 .forEach(member -> urls.put(member.id(), member.peerUrls().getFirst()));
     }
 
     /** Returns the IDs of the initial members. */
     public List<MemberId> ids() {
-        return founding.members().stream().map(member -> member.id()).toList();
+        return initialMembership.members().stream().map(member -> member.id()).toList();
     }
 
     public ClusterId clusterId() {
-        return founding.clusterId();
+        return initialMembership.clusterId();
     }
 
     /** Returns the member's peer address as {@code host:port}. */
@@ -162,8 +162,8 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     /** Returns a network that connects to the members as a non-member. */
-    public PeerNetwork network(Optional<PeerTls> speaking) {
-        PeerNetwork network = new PeerNetwork(Optional.empty(), speaking, Optional.empty(), 1 << 20);
+    public PeerNetwork network(Optional<PeerTls> peerTls) {
+        PeerNetwork network = new PeerNetwork(Optional.empty(), peerTls, Optional.empty(), 1 << 20);
         urls.forEach(network::remember);
         return network;
     }
@@ -176,7 +176,7 @@ public final class RaftCluster implements AutoCloseable {
     public MemberId add(MemberId through) throws Exception {
         MemberUrl url = freeUrl();
         MemberId id = MemberId.added(List.of(url), NOW);
-        assertNoted(change(through, new Command.AddMember(id, List.of(url), NOW)));
+        assertAccepted(change(through, new Command.AddMember(id, List.of(url), NOW)));
         urls.put(id, url);
         return id;
     }
@@ -189,28 +189,28 @@ public final class RaftCluster implements AutoCloseable {
     MemberId addLearner(MemberId through, int maxLearners) throws Exception {
         MemberUrl url = freeUrl();
         MemberId id = MemberId.added(List.of(url), NOW);
-        assertNoted(change(through, new Command.AddLearner(id, List.of(url), maxLearners, NOW)));
+        assertAccepted(change(through, new Command.AddLearner(id, List.of(url), maxLearners, NOW)));
         urls.put(id, url);
         return id;
     }
 
     void remove(MemberId through, MemberId id) throws Exception {
-        assertNoted(change(through, new Command.RemoveMember(id, NOW)));
+        assertAccepted(change(through, new Command.RemoveMember(id, NOW)));
     }
 
     /** Changes a member's peer URL; the member listens there after its next start. */
     void move(MemberId through, MemberId id, MemberUrl url) throws Exception {
-        assertNoted(change(through, new Command.MoveMember(id, List.of(url), NOW)));
+        assertAccepted(change(through, new Command.MoveMember(id, List.of(url), NOW)));
         urls.put(id, url);
     }
 
-    Optional<Membership.Problem> change(MemberId through, Command.OfMembers change) throws Exception {
-        return member(through).memberChanges().request(change).get(PATIENCE.toSeconds(), SECONDS);
+    Optional<Membership.Problem> change(MemberId through, Command.MemberChange change) throws Exception {
+        return member(through).memberChanges().request(change).get(TIMEOUT.toSeconds(), SECONDS);
     }
 
-    private static void assertNoted(Optional<Membership.Problem> refusal) {
-        if (refusal.isPresent()) {
-            throw new AssertionError("refused: " + refusal);
+    private static void assertAccepted(Optional<Membership.Problem> rejection) {
+        if (rejection.isPresent()) {
+            throw new AssertionError("refused: " + rejection);
         }
     }
 
@@ -221,7 +221,7 @@ public final class RaftCluster implements AutoCloseable {
         Files.write(
                 member.resolve("peers"),
                 ClusterInfoCodec.encode(new ClusterInfo(
-                        founders,
+                        initialMembers,
                         member(through).applied().state().membership(),
                         member(through).applied().raftIndex(),
                         voters(through),
@@ -286,8 +286,8 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     /** Enables peer TLS, effective from the member's next start. */
-    public void speakTls(MemberId id, PeerTls speaking) {
-        tls.put(id, speaking);
+    public void useTls(MemberId id, PeerTls peerTls) {
+        tls.put(id, peerTls);
     }
 
     public void startAll() throws IOException {
@@ -303,10 +303,10 @@ public final class RaftCluster implements AutoCloseable {
                 new RaftSettings.Self(
                         new Origin(id, incarnation),
                         data.getOrDefault(id, new DataId(id.value())),
-                        founding.member(id).isPresent() ? RaftSettings.Entry.FOUNDED : RaftSettings.Entry.JOINED),
-                new RaftSettings.Cluster(founders, RaftSettings.Reconfiguration.ANY),
+                        initialMembership.member(id).isPresent() ? RaftSettings.Entry.INITIAL : RaftSettings.Entry.JOINED),
+                new RaftSettings.Cluster(initialMembers, RaftSettings.Reconfiguration.ANY),
                 new RaftSettings.Port(
-                        Stream.concat(Stream.of(url), Stream.ofNullable(further.get(id)))
+                        Stream.concat(Stream.of(url), Stream.ofNullable(extraListenUrls.get(id)))
                                 .map(one -> new InetSocketAddress(one.host(), one.port()))
                                 .toList(),
                         Optional.ofNullable(tls.get(id)),
@@ -329,7 +329,7 @@ public final class RaftCluster implements AutoCloseable {
                 new Counting(id),
                 measured.computeIfAbsent(id, _ -> new CountedMeasurements()),
                 InstantSource.system(),
-                new Ends(id));
+                new TerminationRecorder(id));
         try {
             consensus.start();
         } catch (IOException e) {
@@ -373,9 +373,9 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     public Committed<KeyOutcome> set(MemberId through, String key, String value) throws Exception {
-        Command<KeyOutcome> command = new Command.OfKey(
+        Command<KeyOutcome> command = new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), NOW);
-        Committed<KeyOutcome> committed = member(through).propose(command).get(PATIENCE.toSeconds(), SECONDS);
+        Committed<KeyOutcome> committed = member(through).propose(command).get(TIMEOUT.toSeconds(), SECONDS);
         if (!(committed.outcome() instanceof KeyOutcome.Done)) {
             throw new AssertionError("not done: " + committed.outcome());
         }
@@ -402,7 +402,7 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     public static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("did not come true: " + what);
@@ -442,10 +442,10 @@ public final class RaftCluster implements AutoCloseable {
         }
     }
 
-    private final class Ends implements TerminationListener {
+    private final class TerminationRecorder implements TerminationListener {
         private final MemberId id;
 
-        Ends(MemberId id) {
+        TerminationRecorder(MemberId id) {
             this.id = id;
         }
 

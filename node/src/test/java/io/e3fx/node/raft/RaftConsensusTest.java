@@ -38,7 +38,7 @@ class RaftConsensusTest {
     Path folder;
 
     @Test
-    void aSingleMemberCommitsAndStillKnowsAfterARestart() throws Exception {
+    void singleMemberRetainsCommitsAcrossRestart() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();
@@ -55,7 +55,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aPeerPortThatIsTakenIsToldAndDoesNotEndTheProcess() throws Exception {
+    void reportsPeerPortConflictWithoutExiting() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             // Avoid the member that campaigns first: it writes its vote, and closing Ratis does not wait for that
             // write.
@@ -71,7 +71,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aWriteThroughAnyMemberCanBeReadThereAtOnce() throws Exception {
+    void everyMemberReadsItsOwnWrites() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             for (MemberId id : cluster.ids()) {
@@ -86,7 +86,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aFollowerIsToldOfACommitWithoutWaitingForAHeartbeat() throws Exception {
+    void notifiesFollowerOfCommitBeforeNextHeartbeat() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.heartbeat = Duration.ofSeconds(5);
             cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
@@ -102,7 +102,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void manyProposalsAtOnceAreEachDoneOnce() throws Exception {
+    void appliesConcurrentProposalsExactlyOnce() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.leader();
@@ -129,7 +129,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void theOthersGoOnWithoutTheirLeaderAndItFollowsWhenItIsBack() throws Exception {
+    void failsOverAndOldLeaderRejoinsAsFollower() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -147,7 +147,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void withoutAQuorumAWriteEndsInTheRequestTimeoutAndIsNotSaidToBeDone() throws Exception {
+    void writeTimesOutWithoutQuorum() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             MemberId lonely = cluster.ids().getFirst();
             cluster.start(lonely);
@@ -158,7 +158,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aReadBarrierOnAFollowerSeesWhatWasAnsweredElsewhereBefore() throws Exception {
+    void followerReadBarrierSeesAcknowledgedWrites() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId follower = cluster.follower();
@@ -177,7 +177,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aReadBarrierCostsNoEntryOfTheLog() throws Exception {
+    void readBarrierAppendsNoLogEntry() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.set(cluster.leader(), "/a", "1");
@@ -215,7 +215,7 @@ class RaftConsensusTest {
 
     /** A single member becomes the leader before it has replayed its log. */
     @Test
-    void aMemberAloneReadsAfterItsStartWhatWasAnsweredBefore() throws Exception {
+    void singleMemberReadsAcknowledgedWritesAfterRestart() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId alone = cluster.ids().getFirst();
             cluster.start(alone);
@@ -238,7 +238,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aMemberThatWasAwayForLongGetsTheSnapshotAndThenTheLog() throws Exception {
+    void laggingMemberReceivesSnapshotThenLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 50)) {
             cluster.startAll();
             MemberId away = cluster.follower();
@@ -257,7 +257,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aSnapshotAndTheRestOfTheLogGiveTheStateBackAfterARestart() throws Exception {
+    void restoresStateFromSnapshotAndLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 20)) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();
@@ -278,7 +278,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void aMemberThatWasKilledBeforeTheLogBehindALeadersSnapshotWasDeletedGoesOn() throws Exception {
+    void recoversFromCrashBetweenSnapshotInstallAndLogPurge() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 50)) {
             cluster.startAll();
             MemberId away = cluster.follower();
@@ -299,7 +299,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    void whatWaitsInRatisIsBounded() throws Exception {
+    void boundsRatisQueues() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             RaftProperties properties =

@@ -44,7 +44,7 @@ class RaftFaultTest {
     Path folder;
 
     @Test
-    void aBatchThatIsSentAgainToTheNextLeaderIsAppliedOnce() throws Exception {
+    void appliesBatchResentToNextLeaderOnce() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS);
                 PeerLinks links = links(cluster)) {
             cluster.startAll();
@@ -74,7 +74,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void aBatchOnItsWayToALeaderThatGoesIsDoneOnceByTheNext() throws Exception {
+    void appliesInFlightBatchOnceAfterFailover() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId follower = cluster.follower();
@@ -97,7 +97,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void whatADeposedLeaderSaysWasNotCommittedNeverIs() throws Exception {
+    void neverCommitsBatchThatDeposedLeaderRejected() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -137,7 +137,7 @@ class RaftFaultTest {
 
     /** The leader has the longest log, so no other member can lead; Ratis would have it wait for ten seconds. */
     @Test
-    void aLeaderThatLostItsFollowersLeadsAgainSoonAfterOneIsBack() throws Exception {
+    void reelectsLeaderQuicklyWhenFollowerReturns() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
@@ -177,7 +177,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void aLogThatIsGoneIsReported() throws Exception {
+    void reportsDeletedLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -189,7 +189,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void stoppingIsNoFailure() throws Exception {
+    void doesNotReportShutdownAsFailure() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -199,7 +199,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void aDamagedSnapshotKeepsTheMemberFromStartingAndIsNamed() throws Exception {
+    void startupFailsAndNamesCorruptSnapshot() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 20)) {
             cluster.startAll();
             MemberId id = cluster.leader();
@@ -223,14 +223,14 @@ class RaftFaultTest {
 
     private static void sendUntilTaken(PeerLinks links, MemberId leader, byte[] batch) {
         RaftCluster.await("the leader takes it", () -> {
-            CompletableFuture<Void> answer = links.propose(leader, batch);
-            return answer.handle((done, failure) -> failure == null).join();
+            CompletableFuture<Void> response = links.propose(leader, batch);
+            return response.handle((done, failure) -> failure == null).join();
         });
     }
 
-    private static void await(CompletableFuture<?> future, Duration most) {
+    private static void await(CompletableFuture<?> future, Duration timeout) {
         try {
-            future.get(most.toMillis(), TimeUnit.MILLISECONDS);
+            future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (Exception e) {
             // The test looks at the outcome later.
         }
@@ -279,12 +279,12 @@ class RaftFaultTest {
     }
 
     private static Command<KeyOutcome> set(String key, String value) {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), RaftCluster.NOW);
     }
 
     private static Command<KeyOutcome> inOrder(String directory) {
-        return new Command.OfKey(
+        return new Command.V2Write(
                 new KeyCommand.CreateInOrder(KeyPath.of(directory), new Content.Value(Bytes.of("x")), Expiry.NEVER),
                 RaftCluster.NOW);
     }

@@ -50,7 +50,7 @@ class RaftLearnerTest {
     }
 
     @Test
-    void aLearnerReceivesSnapshotAndLogAndCountsForNoQuorumUntilItIsPromoted() throws Exception {
+    void learnerReplicatesButIsExcludedFromQuorumUntilPromoted() throws Exception {
         try (RaftCluster cluster = running(folder, 1, 50)) {
             MemberId voter = cluster.leader();
             for (int i = 0; i < 300; i++) {
@@ -80,14 +80,14 @@ class RaftLearnerTest {
     @Test
     void aLearnerStaysWhileVotersChangeAndExitsWhenItIsRemoved() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
-            MemberId founder = cluster.leader();
-            MemberId learner = cluster.addLearner(founder);
-            join(cluster, learner, founder);
-            MemberId voter = cluster.add(founder);
-            cluster.join(voter, founder);
-            cluster.awaitVoters(founder, voter);
-            cluster.remove(voter, founder);
-            cluster.stop(founder);
+            MemberId initialMember = cluster.leader();
+            MemberId learner = cluster.addLearner(initialMember);
+            join(cluster, learner, initialMember);
+            MemberId voter = cluster.add(initialMember);
+            cluster.join(voter, initialMember);
+            cluster.awaitVoters(initialMember, voter);
+            cluster.remove(voter, initialMember);
+            cluster.stop(initialMember);
             cluster.set(voter, "/a", "1");
             cluster.awaitSameState();
 

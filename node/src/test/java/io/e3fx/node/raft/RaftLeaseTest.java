@@ -59,7 +59,7 @@ class RaftLeaseTest {
     }
 
     @Test
-    void leaseLivesWhileItIsRenewedThroughAFollowerAndEndsAfterwards() throws Exception {
+    void leaseExpiresOnlyAfterRenewalsThroughFollowerStop() throws Exception {
         MemberId follower = cluster.follower();
         Duration ttl = Duration.ofSeconds(2);
         grant(follower, ttl);
@@ -78,7 +78,7 @@ class RaftLeaseTest {
     }
 
     @Test
-    void leaseHasItsWholeTimeWithANewLeader() throws Exception {
+    void newLeaderRestoresFullTtl() throws Exception {
         MemberId old = cluster.leader();
         MemberId next = cluster.follower();
         grant(old, Duration.ofSeconds(60));
@@ -136,7 +136,7 @@ class RaftLeaseTest {
 
     private void propose(MemberId through, V3Request<?> request) throws Exception {
         var _ = cluster.member(through)
-                .propose(new Command.OfV3<>(request, RaftCluster.NOW))
+                .propose(new Command.V3Operation<>(request, RaftCluster.NOW))
                 .get(30, TimeUnit.SECONDS);
     }
 
@@ -145,7 +145,7 @@ class RaftLeaseTest {
     }
 
     private Optional<Duration> left(MemberId through) throws Exception {
-        return cluster.member(through).leases().left(LEASE).get(30, TimeUnit.SECONDS);
+        return cluster.member(through).leases().remaining(LEASE).get(30, TimeUnit.SECONDS);
     }
 
     private int keys(MemberId id) {

@@ -13,17 +13,17 @@ class RaftLimitsTest {
     /** Entries are the same on every member, however much memory each has. */
     @ParameterizedTest
     @ValueSource(longs = {48, 64, 384, 1024, 8192})
-    void entryFitsIntoWhatIsKeptOfTheLogWithAnyHeap(long mebibytes) {
+    void largestEntryFitsLogCacheWithAnyHeap(long mebibytes) {
         RaftLimits limits = RaftLimits.of(new Heap(mebibytes * MIB), RaftLimits.MIN_ENTRY_BYTES);
 
         assertThat(limits.entryBytes()).isEqualTo(12 * MIB);
         assertThat(limits.cachedBytes()).isGreaterThan(limits.entryBytes());
-        assertThat(limits.unansweredAppends()).isBetween(2, 8);
+        assertThat(limits.maxInFlightAppends()).isBetween(2, 8);
         assertThat(limits.queuedBytes()).isGreaterThanOrEqualTo(limits.entryBytes() + (int) MIB);
     }
 
     @Test
-    void smallHeapKeepsLessOfTheLogAndLetsLessWait() {
+    void smallHeapReducesCacheAndQueueLimits() {
         RaftLimits small = RaftLimits.of(new Heap(64 * MIB), RaftLimits.MIN_ENTRY_BYTES);
         RaftLimits large = RaftLimits.of(new Heap(8192 * MIB), RaftLimits.MIN_ENTRY_BYTES);
 

@@ -48,22 +48,22 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aClusterGrowsFromOneToThreeByTheLogAndGoesOnWithoutItsFounder() throws Exception {
+    void growsToThreeMembersAndSurvivesLossOfInitialMember() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
-            MemberId founder = cluster.leader();
-            cluster.set(founder, "/a", "1");
-            MemberId second = cluster.add(founder);
-            cluster.join(second, founder);
-            cluster.awaitVoters(founder, second);
+            MemberId initialMember = cluster.leader();
+            cluster.set(initialMember, "/a", "1");
+            MemberId second = cluster.add(initialMember);
+            cluster.join(second, initialMember);
+            cluster.awaitVoters(initialMember, second);
             cluster.set(second, "/b", "2");
             MemberId third = cluster.add(second);
             cluster.join(third, second);
-            cluster.awaitVoters(founder, second, third);
+            cluster.awaitVoters(initialMember, second, third);
             cluster.set(third, "/c", "3");
             cluster.awaitSameState();
-            cluster.stop(founder);
+            cluster.stop(initialMember);
             cluster.set(third, "/d", "4");
-            cluster.start(founder);
+            cluster.start(initialMember);
             cluster.awaitSameState();
             assertThat(cluster.failures).isEmpty();
         }
@@ -72,13 +72,13 @@ class RaftMembershipTest {
     @Test
     void aMemberThatJoinsCatchesUpBySnapshotAndLog() throws Exception {
         try (RaftCluster cluster = running(folder, 1, 50)) {
-            MemberId founder = cluster.leader();
+            MemberId initialMember = cluster.leader();
             for (int i = 0; i < 300; i++) {
-                cluster.set(founder, "/k" + i % 7, "v".repeat(3000) + i);
+                cluster.set(initialMember, "/k" + i % 7, "v".repeat(3000) + i);
             }
-            MemberId second = cluster.add(founder);
-            cluster.join(second, founder);
-            cluster.awaitVoters(founder, second);
+            MemberId second = cluster.add(initialMember);
+            cluster.join(second, initialMember);
+            cluster.awaitVoters(initialMember, second);
             cluster.set(second, "/after", "1");
             cluster.awaitSameState();
             // Once at its start, and once by the leader's snapshot.
@@ -87,7 +87,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aRemovedMemberLosesItsVoteAndEnds() throws Exception {
+    void removedMemberLosesVoteAndExits() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId removed = cluster.follower();
             MemberId leader = cluster.leader();
@@ -102,7 +102,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aLeaderThatIsRemovedIsFollowedByAnotherBeforeItIsAnswered() throws Exception {
+    void replacesRemovedLeaderBeforeResponding() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId removed = cluster.leader();
             cluster.remove(removed, removed);
@@ -117,7 +117,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void ofTwoEitherMayBeRemoved() throws Exception {
+    void removesEitherOfTwoMembers() throws Exception {
         for (boolean removesLeader : new boolean[] {false, true}) {
             Path own = folder.resolve("" + removesLeader);
             try (RaftCluster cluster = running(own, 2, NO_SNAPSHOTS)) {
@@ -138,7 +138,7 @@ class RaftMembershipTest {
     /** The removed member's own vote is needed to commit its removal. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aPairThatStopsInTheMiddleOfARemovalGoesOnWhenBothAreBack(boolean removesLeader) throws Exception {
+    void twoMemberClusterRecoversFromStopDuringRemoval(boolean removesLeader) throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId removed = removesLeader ? cluster.leader() : cluster.follower();
             MemberId staying = removesLeader ? cluster.follower() : cluster.leader();
@@ -167,10 +167,10 @@ class RaftMembershipTest {
     @ValueSource(booleans = {false, true})
     void aMemberThatJoinedRestartsInTheMiddleOfItsRemoval(boolean leads) throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
-            MemberId founder = cluster.leader();
-            MemberId joined = cluster.add(founder);
-            cluster.join(joined, founder);
-            cluster.awaitVoters(founder, joined);
+            MemberId initialMember = cluster.leader();
+            MemberId joined = cluster.add(initialMember);
+            cluster.join(joined, initialMember);
+            cluster.awaitVoters(initialMember, joined);
             if (leads) {
                 // Ratis rejects a transfer until the new configuration is committed.
                 RaftCluster.await(
@@ -190,21 +190,21 @@ class RaftMembershipTest {
                             .membership()
                             .removed()
                             .contains(joined));
-            cluster.stop(founder);
+            cluster.stop(initialMember);
             cluster.stop(joined);
 
             cluster.start(joined);
-            cluster.start(founder);
+            cluster.start(initialMember);
             RaftCluster.await("it ends", () -> cluster.removed.contains(joined));
             cluster.stop(joined);
-            cluster.set(founder, "/a", "1");
-            assertThat(cluster.voters(founder)).containsExactly(founder);
+            cluster.set(initialMember, "/a", "1");
+            assertThat(cluster.voters(initialMember)).containsExactly(initialMember);
             assertThat(cluster.failures).isEmpty();
         }
     }
 
     @Test
-    void aMemberThatRestartsWhileItLosesItsVoteStillGrantsIt() throws Exception {
+    void memberRestartedDuringVoterRemovalStillVotes() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId staying = cluster.leader();
             MemberId leaving = cluster.follower();
@@ -225,11 +225,11 @@ class RaftMembershipTest {
     @Test
     void aMemberThatJoinedCampaignsAfterARestartWithoutASnapshot() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
-            MemberId founder = cluster.leader();
-            MemberId joined = cluster.add(founder);
-            cluster.join(joined, founder);
-            cluster.awaitVoters(founder, joined);
-            cluster.remove(joined, founder);
+            MemberId initialMember = cluster.leader();
+            MemberId joined = cluster.add(initialMember);
+            cluster.join(joined, initialMember);
+            cluster.awaitVoters(initialMember, joined);
+            cluster.remove(joined, initialMember);
             cluster.stopAll();
 
             cluster.start(joined);
@@ -238,7 +238,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aMemberThatWasRemovedWhileItWasDownEndsWhenItComesBack() throws Exception {
+    void memberRemovedWhileDownExitsOnRestart() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId removed = cluster.follower();
             cluster.stop(removed);
@@ -263,7 +263,7 @@ class RaftMembershipTest {
 
     /** Two of three must be enough, so the moved member is needed. */
     @Test
-    void aRunningMemberMovesToAnotherPortAndItsVoteWithIt() throws Exception {
+    void memberKeepsVotingAfterPeerUrlChange() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId moving = cluster.follower();
             MemberId leader = cluster.leader();
@@ -291,7 +291,7 @@ class RaftMembershipTest {
 
     /** Otherwise it would dial a moved member's old address after a restart, and the two might never connect. */
     @Test
-    void aMemberThatStopsKeepsTheNewestAddresses() throws Exception {
+    void persistsLatestPeerUrlsOnShutdown() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId staying = cluster.leader();
             MemberId moving = cluster.follower();
@@ -308,7 +308,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void bothOfTwoMoveOneAfterTheOther() throws Exception {
+    void movesBothMembersInTurn() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             for (MemberId id : cluster.ids()) {
                 MemberUrl url = RaftCluster.freeUrl();
@@ -329,7 +329,7 @@ class RaftMembershipTest {
 
     /** A member that has lost the record of its votes must not vote again. */
     @Test
-    void aMemberThatLostItsDataIsNotTakenForWhoItWas() throws Exception {
+    void rejectsMemberThatLostItsData() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId forgetful = cluster.follower();
             MemberId leader = cluster.leader();
@@ -355,7 +355,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aLeaderThatGoesInTheMiddleOfAnAddLeavesNothingHalfDone() throws Exception {
+    void recoversFromLeaderFailureDuringAdd() throws Exception {
         for (int attempt = 0; attempt < 2; attempt++) {
             Path own = folder.resolve("" + attempt);
             try (RaftCluster cluster = running(own, 3, NO_SNAPSHOTS)) {
@@ -383,7 +383,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aLeaderThatGoesInTheMiddleOfARemovalLeavesNothingHalfDone() throws Exception {
+    void recoversFromLeaderFailureDuringRemoval() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId leader = cluster.leader();
             MemberId removed = cluster.follower();
@@ -408,17 +408,17 @@ class RaftMembershipTest {
     }
 
     @Test
-    void afterChangesAllStartAgainWithTheVotesThatTheyHad() throws Exception {
+    void voterChangesSurviveFullRestart() throws Exception {
         try (RaftCluster cluster = running(folder, 1, 50)) {
-            MemberId founder = cluster.leader();
-            MemberId second = cluster.add(founder);
-            cluster.join(second, founder);
-            MemberId third = cluster.add(founder);
-            cluster.join(third, founder);
-            cluster.awaitVoters(founder, second, third);
-            cluster.remove(second, founder);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(founder));
-            cluster.stop(founder);
+            MemberId initialMember = cluster.leader();
+            MemberId second = cluster.add(initialMember);
+            cluster.join(second, initialMember);
+            MemberId third = cluster.add(initialMember);
+            cluster.join(third, initialMember);
+            cluster.awaitVoters(initialMember, second, third);
+            cluster.remove(second, initialMember);
+            RaftCluster.await("it ends", () -> cluster.removed.contains(initialMember));
+            cluster.stop(initialMember);
             for (int i = 0; i < 200; i++) {
                 cluster.set(third, "/k" + i, "v".repeat(3000));
             }
@@ -430,7 +430,7 @@ class RaftMembershipTest {
             cluster.awaitVoters(second, third);
             Membership membership = cluster.member(second).applied().state().membership();
             assertThat(membership.byId().keySet()).containsExactlyInAnyOrder(second, third);
-            assertThat(membership.removed()).containsExactly(founder);
+            assertThat(membership.removed()).containsExactly(initialMember);
             assertThat(cluster.failures).isEmpty();
         }
     }

@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReplicatedStateTest {
-    private static final State FOUNDING =
-            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+    private static final State INITIAL =
+            State.initial(Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
 
     private final List<String> failures = new ArrayList<>();
 
     /** Stopping is safer than diverging from the other members. */
     @Test
-    void aMemberWhoseStateWouldSkipAnEntryEnds(@TempDir Path folder) throws Exception {
+    void skippedEntryIsFatal(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);
         state.notifyTermIndexUpdated(1, 0);
         state.notifyTermIndexUpdated(1, 1);
@@ -48,7 +48,7 @@ class ReplicatedStateTest {
 
     /** Shutdown interrupts the log thread, which may race with an incoming entry. */
     @Test
-    void aWriteThatTheEndOfTheMemberBreaksOffIsNoFailure(@TempDir Path folder) throws Exception {
+    void ignoresWriteInterruptedByShutdown(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);
         Thread log = Thread.ofPlatform().start(() -> {
             var _ = state.data().flush(1);
@@ -67,7 +67,7 @@ class ReplicatedStateTest {
     }
 
     @Test
-    void aWriteThatFailsEndsTheMember(@TempDir Path folder) throws Exception {
+    void logWriteFailureIsFatal(@TempDir Path folder) throws Exception {
         ReplicatedState state = state(folder);
 
         state.notifyLogFailed(new IOException("No space left on device"), null);
@@ -77,12 +77,12 @@ class ReplicatedStateTest {
 
     private ReplicatedState state(Path folder) throws IOException {
         return new ReplicatedState(
-                FOUNDING,
+                INITIAL,
                 new SnapshotFiles(folder, 2),
                 appliedIndex(folder),
                 new SnapshotSchedule(100),
                 new Heap(1 << 30),
-                new Deaf(),
+                new NoOpListener(),
                 new Failures());
     }
 
@@ -93,7 +93,7 @@ class ReplicatedStateTest {
         }
     }
 
-    private static final class Deaf implements StateListener {
+    private static final class NoOpListener implements StateListener {
         @Override
         public void changed(Applied applied, Changes changes) {}
 

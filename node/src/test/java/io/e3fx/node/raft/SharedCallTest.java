@@ -17,27 +17,27 @@ import org.junit.jupiter.api.Test;
 
 class SharedCallTest {
     private static final State STATE =
-            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.initial(Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
     private static final Applied APPLIED = new Applied(STATE, 1, 1);
 
-    private final Deque<CompletableFuture<Applied>> begun = new ArrayDeque<>();
+    private final Deque<CompletableFuture<Applied>> started = new ArrayDeque<>();
     private final SharedCall<Applied> barriers = new SharedCall<>(this::begin);
 
     @Test
-    void aReadHasTheStateOfItsBarrier() {
-        CompletableFuture<Applied> read = barriers.ask();
+    void readReturnsStateOfItsBarrier() {
+        CompletableFuture<Applied> read = barriers.call();
         assertThat(read).isNotDone();
-        begun.remove().complete(APPLIED);
+        started.remove().complete(APPLIED);
         assertThat(read).isCompletedWithValue(APPLIED);
     }
 
     @Test
-    void whatArrivesDuringABarrierWaitsTogetherForTheNext() {
-        CompletableFuture<Applied> first = barriers.ask();
-        CompletableFuture<Applied> running = begun.remove();
-        CompletableFuture<Applied> second = barriers.ask();
-        CompletableFuture<Applied> third = barriers.ask();
-        assertThat(begun).isEmpty();
+    void readsDuringBarrierShareNextBarrier() {
+        CompletableFuture<Applied> first = barriers.call();
+        CompletableFuture<Applied> running = started.remove();
+        CompletableFuture<Applied> second = barriers.call();
+        CompletableFuture<Applied> third = barriers.call();
+        assertThat(started).isEmpty();
 
         running.complete(APPLIED);
 
@@ -45,24 +45,24 @@ class SharedCallTest {
         assertThat(second).isNotDone();
         assertThat(third).isNotDone();
         Applied later = new Applied(STATE, 2, 1);
-        begun.remove().complete(later);
+        started.remove().complete(later);
         assertThat(second).isCompletedWithValue(later);
         assertThat(third).isCompletedWithValue(later);
-        assertThat(begun).isEmpty();
+        assertThat(started).isEmpty();
     }
 
     @Test
-    void aBarrierThatFailsFailsItsReadsAlone() {
-        CompletableFuture<Applied> first = barriers.ask();
-        CompletableFuture<Applied> second = barriers.ask();
+    void failedBarrierFailsOnlyItsReads() {
+        CompletableFuture<Applied> first = barriers.call();
+        CompletableFuture<Applied> second = barriers.call();
 
-        begun.remove().completeExceptionally(new IOException("no quorum"));
+        started.remove().completeExceptionally(new IOException("no quorum"));
         assertThat(first).isCompletedExceptionally();
 
-        begun.remove().complete(APPLIED);
+        started.remove().complete(APPLIED);
         assertThat(second).isCompletedWithValue(APPLIED);
-        assertThat(barriers.ask()).isNotDone();
-        assertThat(begun).hasSize(1);
+        assertThat(barriers.call()).isNotDone();
+        assertThat(started).hasSize(1);
     }
 
     @Test
@@ -75,42 +75,42 @@ class SharedCallTest {
             return CompletableFuture.completedFuture(APPLIED);
         });
 
-        assertThat(broken.ask()).isCompletedExceptionally();
-        assertThat(broken.ask()).isCompletedWithValue(APPLIED);
+        assertThat(broken.call()).isCompletedExceptionally();
+        assertThat(broken.call()).isCompletedWithValue(APPLIED);
     }
 
     /** For example, a library may run out of off-heap memory. */
     @Test
     void anErrorFailsItsReadsAndNoOthers() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger requested = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {
-            return switch (asked.incrementAndGet()) {
+            return switch (requested.incrementAndGet()) {
                 case 1, 3 -> throw new AssertionError("no memory");
                 case 2 -> gate;
                 default -> CompletableFuture.completedFuture(APPLIED);
             };
         });
 
-        assertThat(broken.ask()).isCompletedExceptionally();
-        CompletableFuture<Applied> second = broken.ask();
-        CompletableFuture<Applied> third = broken.ask();
+        assertThat(broken.call()).isCompletedExceptionally();
+        CompletableFuture<Applied> second = broken.call();
+        CompletableFuture<Applied> third = broken.call();
         gate.complete(APPLIED);
 
         assertThat(second).isCompletedWithValue(APPLIED);
         assertThat(third).isCompletedExceptionally();
-        assertThat(broken.ask()).isCompletedWithValue(APPLIED);
+        assertThat(broken.call()).isCompletedWithValue(APPLIED);
     }
 
     /** Each read of a chain begins the next one, all on one thread. */
     @Test
-    void barriersThatAreDoneAtOnceDoNotPileUp() {
+    void synchronousBarriersDoNotOverflowStack() {
         AtomicInteger done = new AtomicInteger();
         CompletableFuture<Applied> gate = new CompletableFuture<>();
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger requested = new AtomicInteger();
         SharedCall<Applied> chained = new SharedCall<>(
-                () -> asked.incrementAndGet() == 1 ? gate : CompletableFuture.completedFuture(APPLIED));
-        var _ = chained.ask();
+                () -> requested.incrementAndGet() == 1 ? gate : CompletableFuture.completedFuture(APPLIED));
+        var _ = chained.call();
         follow(chained, done, 100_000);
 
         gate.complete(APPLIED);
@@ -118,17 +118,17 @@ class SharedCallTest {
         assertThat(done).hasValue(100_000);
     }
 
-    private static void follow(SharedCall<Applied> chained, AtomicInteger done, int most) {
-        var _ = chained.ask().thenRun(() -> {
-            if (done.incrementAndGet() < most) {
-                follow(chained, done, most);
+    private static void follow(SharedCall<Applied> chained, AtomicInteger done, int max) {
+        var _ = chained.call().thenRun(() -> {
+            if (done.incrementAndGet() < max) {
+                follow(chained, done, max);
             }
         });
     }
 
     private CompletableFuture<Applied> begin() {
         CompletableFuture<Applied> barrier = new CompletableFuture<>();
-        begun.add(barrier);
+        started.add(barrier);
         return barrier;
     }
 }

@@ -8,7 +8,7 @@ final class SnapshotScheduleTest {
     private final SnapshotSchedule schedule = new SnapshotSchedule(100_000);
 
     @Test
-    void fewKeysAreWrittenBehindAThousandChangesHoweverFewEntriesHoldThem() {
+    void isDueAfterThousandChangesRegardlessOfEntryCount() {
         schedule.applied(999, 1_000);
         assertThat(schedule.isDue(999)).isFalse();
         schedule.applied(1, 0);
@@ -16,14 +16,14 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void aFewLargeChangesMakeOneDue() {
+    void isDueAfterFewLargeChanges() {
         schedule.applied(64, 64 << 20);
         assertThat(schedule.isDue(1_000)).isTrue();
         assertThat(schedule.isDue(64 << 20)).isFalse();
     }
 
     @Test
-    void manyKeysWaitUntilTheLogIsLongerThanTheirSnapshot() {
+    void waitsUntilLogExceedsSnapshotSize() {
         schedule.applied(99_998, 1_000);
         assertThat(schedule.isDue(1_000)).isFalse();
         schedule.applied(1, 1);
@@ -31,7 +31,7 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void behindTheGivenCountOneIsDueHoweverLongTheLogIs() {
+    void isDueAtMaxChangesRegardlessOfSize() {
         schedule.applied(99_999, 10);
         assertThat(schedule.isDue(1_000)).isFalse();
         schedule.applied(1, 10);
@@ -39,9 +39,9 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void eachCountsFromTheOneBefore() {
+    void countsFromPreviousSnapshot() {
         schedule.applied(1_000, 2_000);
-        schedule.begin();
+        schedule.reset();
         assertThat(schedule.isDue(1_000)).isFalse();
         schedule.applied(999, 1_001);
         assertThat(schedule.isDue(1_000)).isFalse();
@@ -50,11 +50,11 @@ final class SnapshotScheduleTest {
     }
 
     @Test
-    void theLastBeforeAStopIsWrittenForFewChangesUnlessItIsLong() {
+    void isDueOnStopAfterFewChangesUnlessSnapshotIsLarge() {
         schedule.applied(99, 1_000);
-        assertThat(schedule.isDueAtTheEnd(0)).isFalse();
+        assertThat(schedule.isDueOnStop(0)).isFalse();
         schedule.applied(1, 0);
-        assertThat(schedule.isDueAtTheEnd(31_999)).isTrue();
-        assertThat(schedule.isDueAtTheEnd(32_000)).isFalse();
+        assertThat(schedule.isDueOnStop(31_999)).isTrue();
+        assertThat(schedule.isDueOnStop(32_000)).isFalse();
     }
 }

@@ -10,7 +10,7 @@ final class FollowerStatsTest {
     private final FollowerStats stats = new FollowerStats();
 
     @Test
-    void aFollowerThatNeverAnsweredHasEtcdsNumbers() {
+    void followerWithoutResponsesHasEtcdInitialValues() {
         assertThat(stats.of("a"))
                 .isEqualTo(
                         new FollowerStats.Reading(new FollowerStats.Latency(0, 0, 0, 9223372036854775808.0, 0), 0, 0));
@@ -18,9 +18,9 @@ final class FollowerStatsTest {
 
     @Test
     void latenciesAreInMilliseconds() {
-        stats.answered("a", Duration.ofMillis(4));
-        stats.answered("a", Duration.ofMillis(1));
-        stats.answered("a", Duration.ofNanos(2_500_000));
+        stats.succeeded("a", Duration.ofMillis(4));
+        stats.succeeded("a", Duration.ofMillis(1));
+        stats.succeeded("a", Duration.ofNanos(2_500_000));
 
         FollowerStats.Latency latency = stats.of("a").latency();
         assertThat(latency.current()).isEqualTo(2.5);
@@ -31,17 +31,17 @@ final class FollowerStatsTest {
     }
 
     @Test
-    void latenciesThatAreAllAlikeDoNotDeviate() {
+    void equalLatenciesHaveZeroDeviation() {
         for (int i = 0; i < 1000; i++) {
-            stats.answered("a", Duration.ofNanos(333_333));
+            stats.succeeded("a", Duration.ofNanos(333_333));
         }
         assertThat(stats.of("a").latency().standardDeviation()).isCloseTo(0, within(1e-6));
     }
 
     @Test
     void successesAndFailuresAreCountedForEachFollower() {
-        stats.answered("a", Duration.ofMillis(1));
-        stats.answered("a", Duration.ofMillis(1));
+        stats.succeeded("a", Duration.ofMillis(1));
+        stats.succeeded("a", Duration.ofMillis(1));
         stats.failed("a");
         stats.failed("b");
 

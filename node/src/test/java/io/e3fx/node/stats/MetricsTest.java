@@ -17,10 +17,10 @@ final class MetricsTest {
 
     @Test
     void requestsAreCountedByEndpointMethodAndCode() throws IOException {
-        metrics.http().answered(Endpoint.KEYS, "GET", 200, 3 * MILLISECOND);
-        metrics.http().answered(Endpoint.KEYS, "GET", 200, 3 * MILLISECOND);
-        metrics.http().answered(Endpoint.KEYS, "GET", 404, MILLISECOND);
-        metrics.http().answered(Endpoint.MEMBERS, "POST", 201, MILLISECOND);
+        metrics.http().completed(Endpoint.KEYS, "GET", 200, 3 * MILLISECOND);
+        metrics.http().completed(Endpoint.KEYS, "GET", 200, 3 * MILLISECOND);
+        metrics.http().completed(Endpoint.KEYS, "GET", 404, MILLISECOND);
+        metrics.http().completed(Endpoint.MEMBERS, "POST", 201, MILLISECOND);
 
         String text = text();
         assertThat(count(text, "keys", "GET", "200")).isEqualTo("2");
@@ -34,24 +34,24 @@ final class MetricsTest {
 
     @Test
     void uncommonMethodsAreCountedTogether() throws IOException {
-        metrics.http().answered(Endpoint.OTHER, "BREW", 405, 1);
-        metrics.http().answered(Endpoint.OTHER, "PROPFIND", 405, 1);
+        metrics.http().completed(Endpoint.OTHER, "BREW", 405, 1);
+        metrics.http().completed(Endpoint.OTHER, "PROPFIND", 405, 1);
         assertThat(count(text(), "other", "other", "405")).isEqualTo("2");
     }
 
     @Test
-    void aStatusThatCanNotBeCostsNothing() throws IOException {
-        metrics.http().answered(Endpoint.OTHER, "GET", 600, 1);
-        metrics.http().answered(Endpoint.OTHER, "GET", -1, 1);
+    void ignoresOutOfRangeStatus() throws IOException {
+        metrics.http().completed(Endpoint.OTHER, "GET", 600, 1);
+        metrics.http().completed(Endpoint.OTHER, "GET", -1, 1);
         assertThat(text()).doesNotContain("e3fx_http_request_duration_seconds_count{");
     }
 
     @Test
-    void requestsAboutKeysAreToldUnderEtcdsNamesToo() throws IOException {
-        metrics.http().answered(Endpoint.KEYS, "PUT", 200, 3 * MILLISECOND);
-        metrics.http().answered(Endpoint.KEYS, "PUT", 201, MILLISECOND);
-        metrics.http().answered(Endpoint.KEYS, "PUT", 412, MILLISECOND);
-        metrics.http().answered(Endpoint.STATS, "GET", 200, MILLISECOND);
+    void exportsKeyRequestsUnderEtcdNames() throws IOException {
+        metrics.http().completed(Endpoint.KEYS, "PUT", 200, 3 * MILLISECOND);
+        metrics.http().completed(Endpoint.KEYS, "PUT", 201, MILLISECOND);
+        metrics.http().completed(Endpoint.KEYS, "PUT", 412, MILLISECOND);
+        metrics.http().completed(Endpoint.STATS, "GET", 200, MILLISECOND);
 
         String text = text();
         assertThat(value(text, "etcd_http_received_total{method=\"PUT\"}")).isEqualTo("3.0");
@@ -68,8 +68,8 @@ final class MetricsTest {
     }
 
     @Test
-    void peersAreToldApart() throws IOException {
-        metrics.peers().answered("a", Duration.ofMillis(2));
+    void recordsPeersSeparately() throws IOException {
+        metrics.peers().succeeded("a", Duration.ofMillis(2));
         metrics.peers().failed("b");
         metrics.peers().sent("a", 100);
         metrics.peers().received("b", 50);
@@ -85,8 +85,8 @@ final class MetricsTest {
     }
 
     @Test
-    void theDiskIsTimed() throws IOException {
-        metrics.logForced(Duration.ofMillis(3));
+    void recordsDiskLatencies() throws IOException {
+        metrics.logSynced(Duration.ofMillis(3));
         metrics.snapshotTaken(Duration.ofSeconds(1));
         metrics.watchRequested();
 
@@ -99,7 +99,7 @@ final class MetricsTest {
     }
 
     @Test
-    void theStatusHasEtcdsNamesWhereEtcdHasThem() throws IOException {
+    void exportsStatusUnderEtcdNames() throws IOException {
         assertThat(text().lines().filter(line -> !line.startsWith("#")).toList())
                 .contains(
                         "etcd_server_id{server_id=\"8e9e\"} 1.0",
@@ -130,14 +130,14 @@ final class MetricsTest {
     }
 
     @Test
-    void theRuntimeAndTheProcessAreMeasuredToo() throws IOException {
+    void exportsJvmAndProcessMetrics() throws IOException {
         assertThat(text())
                 .contains("process_cpu_seconds_total ", "jvm_threads_current ")
                 .contains("jvm_memory_used_bytes{area=\"heap\"}", "jvm_gc_collection_seconds_count");
     }
 
     @Test
-    void everythingIsExplained() throws IOException {
+    void everyMetricHasHelpText() throws IOException {
         List<String> lines = text().lines().toList();
         assertThat(lines.stream().filter(line -> line.startsWith("# TYPE")).count())
                 .isEqualTo(
@@ -162,7 +162,7 @@ final class MetricsTest {
     private String text() throws IOException {
         MemberStatus status = new MemberStatus(
                 new MemberStatus.Identity("8e9e", "3.4.23", "3.4.0", true),
-                new MemberStatus.Raft(MemberStatus.Role.LED, 2, 3, new MemberStatus.Log(5, 13, 12, 11, -1), 7, 8),
+                new MemberStatus.Raft(MemberStatus.Role.FOLLOWER, 2, 3, new MemberStatus.Log(5, 13, 12, 11, -1), 7, 8),
                 new MemberStatus.Store(
                         21,
                         22,

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReadCountsTest {
     @Test
-    void whatWasCountedBeforeIsGoneOnFrom() {
+    void continuesFromPreviousCounts() {
         ReadCounts counts = new ReadCounts(new ReadCounts.Reading(10, 20));
         counts.found(ReadCounts.Depth.NODE);
         counts.missed(ReadCounts.Depth.NODE);
@@ -15,7 +15,7 @@ final class ReadCountsTest {
     }
 
     @Test
-    void thisLifeIsCountedByDepth() {
+    void countsReadsSinceStartByDepth() {
         ReadCounts counts = new ReadCounts(new ReadCounts.Reading(10, 20));
         counts.found(ReadCounts.Depth.TREE);
         counts.missed(ReadCounts.Depth.TREE);

@@ -11,12 +11,12 @@ final class SelfStatsTest {
     private final SelfStats stats = new SelfStats(() -> now);
 
     @Test
-    void nothingIsCountedAtFirst() {
+    void startsAtZero() {
         assertThat(stats.read()).isEqualTo(new SelfStats.Reading(0, Traffic.NONE, 0, Traffic.NONE));
     }
 
     @Test
-    void bothDirectionsAreCountedApart() {
+    void countsDirectionsSeparately() {
         stats.appendSent(10);
         stats.appendReceived(1);
         stats.appendReceived(1);
@@ -26,7 +26,7 @@ final class SelfStatsTest {
     }
 
     @Test
-    void aRateIsOverTheTimeBetweenTheOldestAndTheNewestMessage() {
+    void computesRateBetweenOldestAndNewestMessage() {
         stats.appendSent(100);
         pass(Duration.ofMillis(250));
         stats.appendSent(100);
@@ -37,14 +37,14 @@ final class SelfStatsTest {
     }
 
     @Test
-    void oneMessageIsNoRate() {
+    void singleMessageGivesZeroRate() {
         stats.appendReceived(100);
 
         assertThat(stats.read().receiving()).isEqualTo(Traffic.NONE);
     }
 
     @Test
-    void aSecondOfSilenceForgetsTheRate() {
+    void resetsRateAfterOneIdleSecond() {
         stats.appendSent(1);
         pass(Duration.ofMillis(500));
         stats.appendSent(1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import java.io.IOException;
@@ -31,8 +31,8 @@ class DataFolderTest {
     private static final Instant NOW = Instant.ofEpochMilli(1_000_000);
     private static final SortedMap<String, List<MemberUrl>> PAIR =
             new TreeMap<>(Map.of("a", urls("http://h:1"), "b", urls("http://h:2")));
-    private static final MemberId A = MemberId.founding(PAIR.get("a"), "t");
-    private static final MemberId B = MemberId.founding(PAIR.get("b"), "t");
+    private static final MemberId A = MemberId.initial(PAIR.get("a"), "t");
+    private static final MemberId B = MemberId.initial(PAIR.get("b"), "t");
 
     @TempDir
     Path temporary;
@@ -45,7 +45,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aFreshDirectoryIsMadeAndTakesTheFlagsIdentity() throws Exception {
+    void createsDirectoryWithIdentityFromFlags() throws Exception {
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
             assertThat(folder.identity()).isEqualTo(identity("a", "t", PAIR, NOW.toEpochMilli()));
             assertThat(folder.log()).isEqualTo(member("wal")).isDirectory();
@@ -55,7 +55,7 @@ class DataFolderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"snap/db", "wal/0000000000000002-0000000000000007.wal"})
-    void theDirectoryOfARealEtcdIsCalledThat(String file) throws Exception {
+    void recognizesEtcdDataDirectory(String file) throws Exception {
         Files.createDirectories(member(file).getParent());
         Files.createFile(member(file));
 
@@ -67,7 +67,7 @@ class DataFolderTest {
     }
 
     @Test
-    void whatIsMadeIsForItsOwnerAlone() throws Exception {
+    void createsDirectoriesWithOwnerOnlyPermissions() throws Exception {
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
             assumeThat(Files.getFileStore(temporary).supportsFileAttributeView("posix"))
                     .isTrue();
@@ -78,7 +78,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aFolderThatIsThereStaysAsOpenAsItIs() throws Exception {
+    void keepsPermissionsOfExistingDirectory() throws Exception {
         assumeThat(Files.getFileStore(temporary).supportsFileAttributeView("posix"))
                 .isTrue();
         Files.createDirectories(dataDir);
@@ -89,10 +89,10 @@ class DataFolderTest {
     }
 
     @Test
-    void whatAMemberWasToldOfItsPeersIsKeptAndAFoundersIsNot() throws Exception {
-        byte[] told = {1, 2, 3};
-        try (DataFolder folder = open(new Flags("a", "t", PAIR, Optional.of(told)))) {
-            assertThat(folder.peers()).isEqualTo(member("peers")).hasBinaryContent(told);
+    void storesPeersOnlyForJoiningMember() throws Exception {
+        byte[] peerInfo = {1, 2, 3};
+        try (DataFolder folder = open(new Flags("a", "t", PAIR, Optional.of(peerInfo)))) {
+            assertThat(folder.peers()).isEqualTo(member("peers")).hasBinaryContent(peerInfo);
         }
         Files.delete(member("identity"));
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
@@ -101,7 +101,7 @@ class DataFolderTest {
     }
 
     @Test
-    void onlyTheFirstStartIsTheFirst() throws Exception {
+    void detectsFirstStart() throws Exception {
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
             assertThat(folder.isFirstStart()).isTrue();
         }
@@ -111,13 +111,13 @@ class DataFolderTest {
     }
 
     @Test
-    void thatAMemberHasLeftIsKept() throws Exception {
+    void persistsRemoval() throws Exception {
         try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
-            assertThat(folder.hasLeft()).isFalse();
-            folder.leave();
+            assertThat(folder.isRemoved()).isFalse();
+            folder.markRemoved();
         }
         try (DataFolder again = open(new Flags("a", "t", PAIR))) {
-            assertThat(again.hasLeft()).isTrue();
+            assertThat(again.isRemoved()).isTrue();
         }
     }
 
@@ -131,7 +131,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aRestartAsksNothingOfFlagsThatMakeNoIdentity() throws Exception {
+    void restartToleratesInvalidInitialFlags() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         try (DataFolder again = open(new Flags("a", "t", new TreeMap<>()))) {
             assertThat(again.identity().memberId()).isEqualTo(A);
@@ -139,7 +139,7 @@ class DataFolderTest {
     }
 
     @Test
-    void theIncarnationRisesWithEachStart() throws Exception {
+    void incarnationIncreasesWithEachStart() throws Exception {
         for (int start = 0; start < 3; start++) {
             try (DataFolder folder = open(new Flags("a", "t", PAIR))) {
                 assertThat(folder.identity().incarnation()).isEqualTo(NOW.toEpochMilli() + start);
@@ -148,28 +148,28 @@ class DataFolderTest {
     }
 
     @Test
-    void aDirectoryOfAnotherNameIsRefused() throws Exception {
+    void rejectsDirectoryWithDifferentMemberName() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
-        assertRefused(
+        assertRejected(
                 new Flags("b", "t", PAIR),
                 "data directory %s belongs to member a (%s), not to b; give each member its own --data-dir"
                         .formatted(dataDir, A));
     }
 
     @Test
-    void aSiblingsDirectoryIsRefusedThoughTheNameIsTheSame() throws Exception {
+    void rejectsOtherMembersDirectoryWithSameName() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         SortedMap<String, List<MemberUrl>> swapped = new TreeMap<>(Map.of("a", PAIR.get("b"), "b", PAIR.get("a")));
         assertThat(new Flags("a", "t", swapped).memberId()).contains(B);
-        assertRefused(
+        assertRejected(
                 new Flags("a", "t", swapped),
                 "data directory %s belongs to member a (%s), not to a; give each member its own --data-dir"
                         .formatted(dataDir, A));
     }
 
     @Test
-    void oneThatJoinedInTheFoundersPlaceOfItsNameStartsAgainWithTheSameFlags() throws Exception {
-        Identity rejoined = new Identity("a", new Founders("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
+    void replacementMemberWithSameNameRestartsWithSameFlags() throws Exception {
+        Identity rejoined = new Identity("a", new InitialMembers("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
         DataFolder.IdentitySource flags = new DataFolder.IdentitySource() {
             @Override
             public String name() {
@@ -193,67 +193,67 @@ class DataFolderTest {
     }
 
     @Test
-    void aRefusedStartLeavesTheIdentityAsItWas() throws Exception {
+    void failedStartLeavesIdentityUnchanged() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         byte[] before = Files.readAllBytes(member("identity"));
-        assertRefused(new Flags("b", "t", PAIR), "");
+        assertRejected(new Flags("b", "t", PAIR), "");
         assertThat(member("identity")).hasBinaryContent(before);
     }
 
     @Test
-    void aSecondOpenerIsRefusedWhileTheFirstIsOpen() throws Exception {
+    void rejectsDirectoryInUse() throws Exception {
         try (DataFolder _ = open(new Flags("a", "t", PAIR))) {
-            assertRefused(new Flags("a", "t", PAIR), "data directory " + dataDir + " is in use by another process");
+            assertRejected(new Flags("a", "t", PAIR), "data directory " + dataDir + " is in use by another process");
         }
         open(new Flags("a", "t", PAIR)).close();
     }
 
     @Test
-    void aRefusedStartLetsGoOfTheDirectory() throws Exception {
+    void failedStartReleasesLock() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
-        assertRefused(new Flags("b", "t", PAIR), "");
+        assertRejected(new Flags("b", "t", PAIR), "");
         open(new Flags("a", "t", PAIR)).close();
     }
 
     @Test
-    void aFileInThePlaceOfTheDirectoryIsRefused() throws Exception {
+    void rejectsFileAsDataDirectory() throws Exception {
         Files.createDirectories(dataDir.getParent());
         Files.createFile(dataDir);
-        assertRefused(new Flags("a", "t", PAIR), "cannot use data directory " + dataDir + ": ", "a directory");
+        assertRejected(new Flags("a", "t", PAIR), "cannot use data directory " + dataDir + ": ", "a directory");
     }
 
     @Test
-    void aFileInThePlaceOfTheMembersFolderIsRefused() throws Exception {
+    void rejectsFileAsMemberDirectory() throws Exception {
         Files.createDirectories(dataDir);
         Files.createFile(member(""));
-        assertRefused(
+        assertRejected(
                 new Flags("a", "t", PAIR),
                 "cannot use data directory " + dataDir + ": not a directory (" + member("") + ")");
     }
 
     @Test
-    void missingPermissionIsSaidWithTheFile() {
+    void permissionErrorNamesFile() {
         assertThat(DataFolder.reason(new AccessDeniedException("/data/member")))
                 .isEqualTo("permission denied (/data/member)");
     }
 
     @Test
-    void aLogWithoutAnIdentityIsRefused() throws Exception {
+    void rejectsLogWithoutAnIdentity() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         Files.createDirectory(member("wal").resolve("group"));
         Files.delete(member("identity"));
-        assertRefused(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
+        assertRejected(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
     }
 
     @Test
-    void snapshotsWithoutAnIdentityAreRefused() throws Exception {
+    void rejectsSnapshotsWithoutAnIdentity() throws Exception {
         Files.createDirectories(member("snap"));
         Files.createFile(member("snap").resolve("1.snap"));
-        assertRefused(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
+        assertRejected(new Flags("a", "t", PAIR), "data directory " + dataDir, "member/identity is missing");
     }
 
     @Test
-    void aLogElsewhereWithoutAnIdentityIsRefused() throws Exception {
+    void rejectsSeparateWalWithoutIdentity() throws Exception {
         Path walDir = temporary.resolve("fast disk");
         Files.createDirectories(walDir.resolve("group"));
         assertThatExceptionOfType(IOException.class)
@@ -268,22 +268,22 @@ class DataFolderTest {
     }
 
     @Test
-    void flagsThatMakeNoIdentityFoundNothing() throws Exception {
-        assertRefused(new Flags("a", "t", new TreeMap<>()), "no founders");
+    void invalidFlagsCreateNoIdentity() throws Exception {
+        assertRejected(new Flags("a", "t", new TreeMap<>()), "no founders");
         assertThat(member("identity")).doesNotExist();
         open(new Flags("a", "t", PAIR)).close();
     }
 
     @Test
-    void aDamagedIdentityIsRefusedAndKept() throws Exception {
+    void rejectsAndPreservesCorruptIdentity() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         Files.writeString(member("identity"), "nonsense");
-        assertRefused(new Flags("a", "t", PAIR), member("identity") + " is corrupt: ");
+        assertRejected(new Flags("a", "t", PAIR), member("identity") + " is corrupt: ");
         assertThat(member("identity")).hasContent("nonsense");
     }
 
     @Test
-    void theLogMayBeApart() throws Exception {
+    void supportsSeparateWalDirectory() throws Exception {
         Path walDir = temporary.resolve("fast disk").resolve("wal");
         try (DataFolder folder = open(Optional.of(walDir), new Flags("a", "t", PAIR))) {
             assertThat(folder.log()).isEqualTo(walDir).isDirectory();
@@ -293,7 +293,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aMemberWhoseLogIsGoneDoesNotStart() throws Exception {
+    void rejectsMissingLog() throws Exception {
         for (boolean folderIsLeft : new boolean[] {true, false}) {
             dataDir = temporary.resolve("data " + folderIsLeft);
             open(new Flags("a", "t", PAIR)).close();
@@ -301,7 +301,7 @@ class DataFolderTest {
             if (!folderIsLeft) {
                 Files.delete(member("wal"));
             }
-            assertRefused(
+            assertRejected(
                     new Flags("a", "t", PAIR),
                     "the log of member " + A + ", which records its votes, is missing",
                     member("wal").toString(),
@@ -310,10 +310,10 @@ class DataFolderTest {
     }
 
     @Test
-    void aMemberDoesNotStartWithAnotherWalDirThanItHad() throws Exception {
+    void rejectsChangedWalDirectory() throws Exception {
         Path fast = temporary.resolve("fast");
         open(Optional.of(fast), new Flags("a", "t", PAIR)).close();
-        assertRefused(new Flags("a", "t", PAIR), "the log of member " + A + ", which records its votes, is missing");
+        assertRejected(new Flags("a", "t", PAIR), "the log of member " + A + ", which records its votes, is missing");
         open(Optional.of(fast), new Flags("a", "t", PAIR)).close();
         Path moved = temporary.resolve("moved");
         Files.move(fast, moved);
@@ -326,7 +326,7 @@ class DataFolderTest {
 
     /** Power may fail between any two steps of the first start. */
     @Test
-    void aFirstStartThatIsCutOffAnywhereCanBeRepeated() throws Exception {
+    void interruptedFirstStartCanBeRetried() throws Exception {
         Files.createDirectories(member("wal"));
         Files.writeString(member("wal").resolve("owner.tmp"), "da");
         open(new Flags("a", "t", PAIR)).close();
@@ -338,7 +338,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aLogFromATimeWhenNobodyWasNotedIsTakenOver() throws Exception {
+    void adoptsLegacyLogWithoutOwnerFile() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         Files.delete(member("wal").resolve("owner"));
         Files.createDirectory(member("wal").resolve("group"));
@@ -346,7 +346,7 @@ class DataFolderTest {
         assertThat(member("wal").resolve("owner")).hasContent("da7a");
     }
 
-    private void assertRefused(Flags flags, String... parts) {
+    private void assertRejected(Flags flags, String... parts) {
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> open(flags).close())
                 .satisfies(e -> assertThat(e.getMessage()).contains(parts).hasLineCount(1));
@@ -365,8 +365,8 @@ class DataFolderTest {
     }
 
     private static Identity identity(
-            String name, String token, SortedMap<String, List<MemberUrl>> founders, long incarnation) {
-        return new Identity(name, new Founders(token, founders), Optional.empty(), new DataId(0xda7a), incarnation);
+            String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, long incarnation) {
+        return new Identity(name, new InitialMembers(token, initialMembers), Optional.empty(), new DataId(0xda7a), incarnation);
     }
 
     private static List<MemberUrl> urls(String text) {
@@ -374,23 +374,23 @@ class DataFolderTest {
     }
 
     /** The flags of a command line. */
-    private record Flags(String name, String token, SortedMap<String, List<MemberUrl>> founders, Optional<byte[]> peers)
+    private record Flags(String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, Optional<byte[]> peers)
             implements DataFolder.IdentitySource {
-        Flags(String name, String token, SortedMap<String, List<MemberUrl>> founders) {
-            this(name, token, founders, Optional.empty());
+        Flags(String name, String token, SortedMap<String, List<MemberUrl>> initialMembers) {
+            this(name, token, initialMembers, Optional.empty());
         }
 
         @Override
         public DataFolder.BootstrapResult identify() throws IOException {
-            if (founders.isEmpty()) {
+            if (initialMembers.isEmpty()) {
                 throw new IOException("no founders");
             }
-            return new DataFolder.BootstrapResult(identity(name, token, founders, 0), peers);
+            return new DataFolder.BootstrapResult(identity(name, token, initialMembers, 0), peers);
         }
 
         @Override
         public Optional<MemberId> memberId() {
-            return Optional.ofNullable(founders.get(name)).map(urls -> MemberId.founding(urls, token));
+            return Optional.ofNullable(initialMembers.get(name)).map(urls -> MemberId.initial(urls, token));
         }
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import java.io.IOException;
@@ -27,13 +27,13 @@ class IdentityTest {
     private static final SortedMap<String, List<MemberUrl>> PAIR = new TreeMap<>(Map.of(
             "a", urls("http://127.0.0.1:2380", "http://[::1]:2380"),
             "b", urls("http://b.example:2380")));
-    private static final Identity A = founder("a", "token", PAIR, 7);
+    private static final Identity A = initialMember("a", "token", PAIR, 7);
 
     @TempDir
     Path folder;
 
     @Test
-    void whatIsWrittenIsRead() throws Exception {
+    void roundTrips() throws Exception {
         A.write(file());
         assertThat(Identity.read(file())).contains(A);
     }
@@ -56,16 +56,16 @@ class IdentityTest {
                 "\u0000\u007f\u0080\u2028"
             })
     void aNameAndATokenMayHoldAnyCharacter(String odd) throws Exception {
-        SortedMap<String, List<MemberUrl>> founders = new TreeMap<>(PAIR);
-        founders.put(odd, urls("http://odd:2380"));
-        Identity identity = founder(odd, odd, founders, Long.MAX_VALUE);
+        SortedMap<String, List<MemberUrl>> initialMembers = new TreeMap<>(PAIR);
+        initialMembers.put(odd, urls("http://odd:2380"));
+        Identity identity = initialMember(odd, odd, initialMembers, Long.MAX_VALUE);
         identity.write(file());
         assertThat(Identity.read(file())).contains(identity);
     }
 
     @Test
-    void theFileIsPlainAsciiWithALineForEachThing() throws Exception {
-        founder("\u00e9", "t", new TreeMap<>(Map.of("\u00e9", urls("http://h:1"))), 3)
+    void writesOneAsciiLinePerProperty() throws Exception {
+        initialMember("\u00e9", "t", new TreeMap<>(Map.of("\u00e9", urls("http://h:1"))), 3)
                 .write(file());
         assertThat(Files.readAllLines(file(), ISO_8859_1))
                 .containsExactly(
@@ -78,12 +78,12 @@ class IdentityTest {
     }
 
     @Test
-    void aMissingFileIsNoIdentity() throws Exception {
+    void returnsEmptyForMissingFile() throws Exception {
         assertThat(Identity.read(file())).isEmpty();
     }
 
     @Test
-    void nothingIsLeftBesideTheFile() throws Exception {
+    void leavesNoTemporaryFiles() throws Exception {
         A.write(file());
         A.startedAt(100).write(file());
         assertThat(folder).isDirectoryContaining(path -> path.equals(file()));
@@ -91,34 +91,34 @@ class IdentityTest {
     }
 
     @Test
-    void idsFollowFromTheFoundersAndTheToken() {
-        assertThat(A.memberId()).isEqualTo(MemberId.founding(PAIR.get("a"), "token"));
-        assertThat(A.founding().members().stream().map(ClusterMember::name)).containsExactlyInAnyOrder("a", "b");
-        assertThat(A.founding().member(A.memberId()).orElseThrow().name()).isEqualTo("a");
+    void derivesIdsFromInitialMembersAndToken() {
+        assertThat(A.memberId()).isEqualTo(MemberId.initial(PAIR.get("a"), "token"));
+        assertThat(A.initialMembership().members().stream().map(ClusterMember::name)).containsExactlyInAnyOrder("a", "b");
+        assertThat(A.initialMembership().member(A.memberId()).orElseThrow().name()).isEqualTo("a");
     }
 
     @Test
-    void foundersAreKeptFromChanges() {
-        SortedMap<String, List<MemberUrl>> founders = new TreeMap<>(PAIR);
-        Identity identity = founder("a", "token", founders, 1);
-        founders.put("c", urls("http://c:2380"));
-        assertThat(identity.founders().peerUrlsByName()).isEqualTo(PAIR);
+    void initialMembersAreImmutable() {
+        SortedMap<String, List<MemberUrl>> initialMembers = new TreeMap<>(PAIR);
+        Identity identity = initialMember("a", "token", initialMembers, 1);
+        initialMembers.put("c", urls("http://c:2380"));
+        assertThat(identity.initialMembers().peerUrlsByName()).isEqualTo(PAIR);
     }
 
     @Test
-    void theNextLifeHasTheTimeOfItsStart() {
+    void incarnationIsStartTime() {
         assertThat(A.startedAt(1_000).incarnation()).isEqualTo(1_000);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {7, 6, 0, -1, Long.MIN_VALUE})
-    void theIncarnationRisesWhenTheClockStandsStillOrGoesBack(long now) {
-        assertThat(A.startedAt(now)).isEqualTo(founder("a", "token", PAIR, 8));
+    void incarnationIncreasesEvenIfTheClockDoesNot(long now) {
+        assertThat(A.startedAt(now)).isEqualTo(initialMember("a", "token", PAIR, 8));
     }
 
     @Test
-    void aMemberThatIsNoFounderIsRefused() {
-        assertThatThrownBy(() -> founder("c", "token", PAIR, 1))
+    void rejectsNameMissingFromInitialMembers() {
+        assertThatThrownBy(() -> initialMember("c", "token", PAIR, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("member c is not among the initial members [a, b]");
     }
@@ -126,68 +126,68 @@ class IdentityTest {
     @Test
     void aMemberThatJoinedHasTheIdThatItWasGiven() throws Exception {
         MemberId given = new MemberId(-2);
-        Identity joined = new Identity("c", new Founders("token", PAIR), Optional.of(given), new DataId(1), 7);
+        Identity joined = new Identity("c", new InitialMembers("token", PAIR), Optional.of(given), new DataId(1), 7);
         joined.write(file());
         assertThat(Identity.read(file())).contains(joined);
         assertThat(joined.memberId()).isEqualTo(given);
-        assertThat(joined.founding()).isEqualTo(A.founding());
+        assertThat(joined.initialMembership()).isEqualTo(A.initialMembership());
         assertThat(joined.startedAt(0).memberId()).isEqualTo(given);
-        damage("member=.*", "member=no", joined);
-        assertDamaged("member is not a valid ID");
+        corrupt("member=.*", "member=no", joined);
+        assertCorrupt("member is not a valid ID");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "token", "incarnation", "data", "founder.a"})
-    void aMissingLineIsSaidInOneLine(String key) throws Exception {
-        damage("(?m)^" + key + "=.*\n", "");
-        assertDamaged(key.equals("founder.a") ? "member a is not among the initial members [b]" : key);
+    void reportsMissingProperty(String key) throws Exception {
+        corrupt("(?m)^" + key + "=.*\n", "");
+        assertCorrupt(key.equals("founder.a") ? "member a is not among the initial members [b]" : key);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "1.5", "99999999999999999999"})
-    void anIncarnationThatIsNoNumberIsSaidInOneLine(String text) throws Exception {
-        damage("incarnation=7", "incarnation=" + text);
-        assertDamaged(text);
+    void reportsNonNumericIncarnation(String text) throws Exception {
+        corrupt("incarnation=7", "incarnation=" + text);
+        assertCorrupt(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "nonsense", "http://b.example", "http://127.0.0.1:2380", "ftp://b:1"})
-    void aFounderWithoutAnUrlOfItsOwnIsSaidInOneLine(String url) throws Exception {
-        damage("founder.b=.*", "founder.b=" + url);
-        assertDamaged("");
+    void reportsInitialMemberWithoutOwnUrl(String url) throws Exception {
+        corrupt("founder.b=.*", "founder.b=" + url);
+        assertCorrupt("");
     }
 
     @Test
-    void aBrokenEscapeIsSaidInOneLine() throws Exception {
-        damage("token=token", "token=\\\\u12");
-        assertDamaged("");
+    void reportsInvalidEscape() throws Exception {
+        corrupt("token=token", "token=\\\\u12");
+        assertCorrupt("");
     }
 
     @Test
-    void anEmptyFileIsSaidInOneLine() throws Exception {
+    void reportsEmptyFile() throws Exception {
         Files.createFile(file());
-        assertDamaged("incarnation is missing");
+        assertCorrupt("incarnation is missing");
     }
 
     @Test
-    void bytesThatAreNoTextAreSaidInOneLine() throws Exception {
+    void reportsBinaryContent() throws Exception {
         Files.write(file(), new byte[] {(byte) 0xff, 0, (byte) 0xc3, '=', '\n'});
-        assertDamaged("incarnation is missing");
+        assertCorrupt("incarnation is missing");
     }
 
-    private void damage(String pattern, String replacement) throws IOException {
-        damage(pattern, replacement, A);
+    private void corrupt(String pattern, String replacement) throws IOException {
+        corrupt(pattern, replacement, A);
     }
 
-    private void damage(String pattern, String replacement, Identity identity) throws IOException {
+    private void corrupt(String pattern, String replacement, Identity identity) throws IOException {
         identity.write(file());
         String whole = Files.readString(file());
-        String damaged = whole.replaceFirst(pattern, replacement);
-        assertThat(damaged).isNotEqualTo(whole);
-        Files.writeString(file(), damaged);
+        String corruptText = whole.replaceFirst(pattern, replacement);
+        assertThat(corruptText).isNotEqualTo(whole);
+        Files.writeString(file(), corruptText);
     }
 
-    private void assertDamaged(String reason) {
+    private void assertCorrupt(String reason) {
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> Identity.read(file()))
                 .withMessageStartingWith(file() + " is corrupt: ")
@@ -195,9 +195,9 @@ class IdentityTest {
                 .satisfies(e -> assertThat(e.getMessage()).hasLineCount(1));
     }
 
-    private static Identity founder(
-            String name, String token, SortedMap<String, List<MemberUrl>> founders, long incarnation) {
-        return new Identity(name, new Founders(token, founders), Optional.empty(), new DataId(0xda7a), incarnation);
+    private static Identity initialMember(
+            String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, long incarnation) {
+        return new Identity(name, new InitialMembers(token, initialMembers), Optional.empty(), new DataId(0xda7a), incarnation);
     }
 
     private Path file() {

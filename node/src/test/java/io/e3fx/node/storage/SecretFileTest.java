@@ -17,7 +17,7 @@ final class SecretFileTest {
     Path folder;
 
     @Test
-    void theSecretIsInTheFile() throws IOException {
+    void writesSecretToFile() throws IOException {
         Path file = folder.resolve("secret");
         String secret = SecretFile.create(file);
         assertThat(secret).matches("[0-9a-f]{64}");
@@ -26,7 +26,7 @@ final class SecretFileTest {
     }
 
     @Test
-    void eachIsNewAndTakesThePlaceOfTheOneBefore() throws IOException {
+    void replacesPreviousSecret() throws IOException {
         Path file = folder.resolve("secret");
         String first = SecretFile.create(file);
         String second = SecretFile.create(file);
@@ -36,7 +36,7 @@ final class SecretFileTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void nobodyButTheOwnerMayReadIt() throws IOException {
+    void isReadableOnlyByOwner() throws IOException {
         Path file = folder.resolve("secret");
         Files.writeString(file, "an older one that everybody may read");
         SecretFile.create(file);
@@ -45,13 +45,13 @@ final class SecretFileTest {
     }
 
     @Test
-    void whatAnEarlierLifeLeftHalfWrittenIsInNobodysWay() throws IOException {
+    void toleratesLeftoverTemporaryFile() throws IOException {
         Files.writeString(folder.resolve("secret.tmp"), "half");
         assertThat(SecretFile.create(folder.resolve("secret"))).hasSize(64);
     }
 
     @Test
-    void aFolderThatIsNotThereIsAFailure() {
+    void failsIfDirectoryIsMissing() {
         Path file = folder.resolve("missing").resolve("secret");
         assertThatThrownBy(() -> SecretFile.create(file)).isInstanceOf(IOException.class);
     }

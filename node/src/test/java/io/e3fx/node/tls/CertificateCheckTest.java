@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CertificateCheckTest {
 
     @Test
-    void clientThatTheAuthorityHasSignedIsTakenAndNoOther() throws Exception {
+    void acceptsOnlyClientsSignedByCa() throws Exception {
         ServerTls tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
 
         assertThatCode(() -> Handshake.asClient("client", tls)).doesNotThrowAnyException();
@@ -25,7 +25,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void authoritiesOfTheSystemCountWhereNoneIsNamed() throws Exception {
+    void usesSystemCasByDefault() throws Exception {
         var clients = new Clients(Certificates.REQUIRED, Optional.empty(), Optional.empty(), new AllowedName.Any());
         ServerTls tls = ServerTls.open(TestTls.files("ec", clients));
 
@@ -33,7 +33,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void anybodyIsTakenWhereNobodyIsAsked() throws Exception {
+    void acceptsAnyClientWithoutClientAuth() throws Exception {
         ServerTls tls = ServerTls.open(TestTls.files("ec", TestTls.ANYBODY));
 
         assertThatCode(() -> Handshake.asClient("", tls)).doesNotThrowAnyException();
@@ -41,7 +41,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void revokedCertificateIsRefused() throws Exception {
+    void rejectsRevokedCertificate() throws Exception {
         var clients = new Clients(
                 Certificates.REQUIRED,
                 Optional.of(TestTls.file("ca.pem")),
@@ -59,7 +59,7 @@ class CertificateCheckTest {
     @ValueSource(
             strings = {"client.example", "CLIENT.example", "a.wild.example", "10.0.0.1", "other.example,client.example"
             })
-    void certificateMustBeMadeOutToTheAllowedName(String name) throws Exception {
+    void acceptsCertificateIssuedForAllowedName(String name) throws Exception {
         ServerTls tls = withName(name);
 
         assertThatCode(() -> Handshake.asClient("client", tls)).doesNotThrowAnyException();
@@ -77,7 +77,7 @@ class CertificateCheckTest {
                 "other.example,",
                 "10.0.0.2"
             })
-    void certificateMadeOutToAnotherNameIsRefused(String name) throws Exception {
+    void rejectsCertificateIssuedForAnotherName(String name) throws Exception {
         ServerTls tls = withName(name);
 
         assertThatThrownBy(() -> Handshake.asClient("client", tls))

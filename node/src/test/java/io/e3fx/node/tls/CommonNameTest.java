@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CommonNameTest {
     @Test
-    void itIsThatOfTheSubject() throws Exception {
+    void returnsSubjectCommonName() throws Exception {
         assertThat(CommonName.of(certificate("client.pem"))).contains("client");
         assertThat(CommonName.of(certificate("ca.pem"))).contains("authority of the tests");
     }

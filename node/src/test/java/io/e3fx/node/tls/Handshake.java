@@ -8,7 +8,7 @@ import javax.net.ssl.SSLException;
 
 /** A handshake without a network. */
 final class Handshake {
-    private static final int MOST_STEPS = 100;
+    private static final int MAX_STEPS = 100;
 
     private final SSLEngine client;
     private final SSLEngine server;
@@ -44,7 +44,7 @@ final class Handshake {
 
     private void complete() throws SSLException {
         client.beginHandshake();
-        for (int step = 0; step < MOST_STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS; step++) {
             step(client, toClient, toServer);
             step(server, toServer, toClient);
             if (client.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING

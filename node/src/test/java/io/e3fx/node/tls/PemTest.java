@@ -21,12 +21,12 @@ class PemTest {
 
     @ParameterizedTest
     @CsvSource({"rsa.key, RSA", "rsa-pkcs1.key, RSA", "ec.key, EC", "ec-sec1.key, EC", "ed25519.key, EdDSA"})
-    void keysAreReadInTheirEncodings(String file, String algorithm) throws Exception {
+    void readsEachKeyEncoding(String file, String algorithm) throws Exception {
         assertThat(Pem.privateKey(TestTls.file(file)).getAlgorithm()).isEqualTo(algorithm);
     }
 
     @Test
-    void sameKeyInAnotherEncodingIsTheSame() throws Exception {
+    void differentEncodingsYieldSameKey() throws Exception {
         assertThat(Pem.privateKey(TestTls.file("rsa-pkcs1.key"))).isEqualTo(Pem.privateKey(TestTls.file("rsa.key")));
         var sec1 = (ECPrivateKey) Pem.privateKey(TestTls.file("ec-sec1.key"));
         var pkcs8 = (ECPrivateKey) Pem.privateKey(TestTls.file("ec.key"));
@@ -34,7 +34,7 @@ class PemTest {
     }
 
     @Test
-    void allCertificatesAreReadWhateverStandsBetweenThem() throws Exception {
+    void readsAllCertificatesIgnoringTextBetweenThem() throws Exception {
         Path both = folder.resolve("both.pem");
         Files.writeString(
                 both,
@@ -60,7 +60,7 @@ class PemTest {
                 "revoked.crl | tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input",
                 "make.sh | tls: failed to find any PEM data in key input"
             })
-    void whatIsNoKeyIsOneLine(String file, String reason) {
+    void reportsFileWithoutUsableKey(String file, String reason) {
         Path path = TestTls.file(file);
 
         assertThatThrownBy(() -> Pem.privateKey(path))
@@ -76,7 +76,7 @@ class PemTest {
                 "revoked.crl | tls: failed to find \"CERTIFICATE\" PEM block in certificate input",
                 "make.sh | tls: failed to find any PEM data in certificate input"
             })
-    void whatIsNoCertificateIsOneLine(String file, String reason) {
+    void reportsFileWithoutCertificate(String file, String reason) {
         Path path = TestTls.file(file);
 
         assertThatThrownBy(() -> Pem.certificates(path))
@@ -93,7 +93,7 @@ class PemTest {
                 "-----BEGIN CERTIFICATE-----~AAAA~-----END CERTIFICATE----- | x509: malformed certificate",
                 "-----BEGIN CERTIFICATE-----~-----END CERTIFICATE----- | x509: malformed certificate"
             })
-    void brokenCertificateIsOneLine(String text, String reason) throws Exception {
+    void reportsMalformedCertificate(String text, String reason) throws Exception {
         Path path = folder.resolve("broken.pem");
         Files.writeString(path, text.replace('~', '\n'));
 
@@ -104,7 +104,7 @@ class PemTest {
 
     @ParameterizedTest
     @CsvSource({"PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY", "OTHER PRIVATE KEY"})
-    void brokenKeyIsOneLine(String label) throws Exception {
+    void reportsMalformedKey(String label) throws Exception {
         Path path = folder.resolve("broken.key");
         for (String base64 : new String[] {"", "AAAA", "MIGkAgEB", "MIMAAAECAw==", "MP////8="}) {
             Files.writeString(path, "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, base64, label));
@@ -118,7 +118,7 @@ class PemTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "windows-1252,Z\u00fcrich"})
-    void filesMayBeSavedOnWindows(String charset, String start) throws Exception {
+    void readsWindowsEncodings(String charset, String start) throws Exception {
         String text = start + Files.readString(TestTls.file("rsa.key")).replace("\n", "\r\n");
         Path saved = Files.write(folder.resolve("saved.key"), text.getBytes(charset));
 
@@ -145,7 +145,7 @@ class PemTest {
     }
 
     @Test
-    void fileThatCannotBeReadIsOneLine() throws Exception {
+    void reportsUnreadableFile() throws Exception {
         assertThatThrownBy(() -> Pem.certificates(Path.of("/nosuch/x.pem")))
                 .hasMessage("open /nosuch/x.pem: no such file or directory");
         assertThatThrownBy(() -> Pem.privateKey(folder)).hasMessage("read " + folder + ": is a directory");

@@ -23,7 +23,7 @@ class SelfSignedCertificateTest {
         first.verify(first.getPublicKey());
         assertThat(first.getNotAfter().toInstant()).isEqualTo("2056-01-01T00:00:00Z");
         for (String host : files.hosts()) {
-            assertThat(CertificateName.isMadeOutTo(first, host)).as(host).isTrue();
+            assertThat(CertificateName.isIssuedFor(first, host)).as(host).isTrue();
         }
         assertThat(created(files, NOW.plusSeconds(1))).isEqualTo(first);
         X509Certificate renewed = created(files, first.getNotAfter().toInstant());

@@ -26,7 +26,7 @@ class ServerTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa", "ec", "ed25519"})
-    void speaksTheTwoNewestVersionsWithModernSuites(String name) throws Exception {
+    void enablesTls12And13WithModernSuites(String name) throws Exception {
         var engine = ServerTls.open(TestTls.files(name, TestTls.ANYBODY)).newEngine();
 
         assertThat(engine.getEnabledProtocols()).containsExactly("TLSv1.3", "TLSv1.2");
@@ -38,7 +38,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void suitesCanBeNamedAndThoseOfTls13AreThereAnyhow() throws Exception {
+    void addsTls13SuitesToConfiguredSuites() throws Exception {
         var files = withSuites("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305");
 
         assertThat(ServerTls.open(files).newEngine().getEnabledCipherSuites())
@@ -61,7 +61,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void unknownSuiteIsOneLine() {
+    void reportsUnknownSuite() {
         assertThatThrownBy(() -> ServerTls.open(withSuites("FOO")))
                 .isInstanceOf(IOException.class)
                 .hasMessage("unexpected TLS cipher suite \"FOO\"");
@@ -69,7 +69,7 @@ class ServerTlsTest {
 
     @ParameterizedTest
     @CsvSource({"rsa, ec", "ec, client", "ed25519, rsa"})
-    void keyOfAnotherCertificateIsOneLine(String certificate, String key) {
+    void reportsMismatchedKey(String certificate, String key) {
         Path pem = TestTls.file(certificate + ".pem");
         Path wrong = TestTls.file(key + ".key");
 
@@ -79,7 +79,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void brokenFileAboutClientsIsOneLine() {
+    void reportsInvalidCaOrCrlFile() {
         Path noList = TestTls.file("ca.pem");
         assertThatThrownBy(() -> ServerTls.open(required(TestTls.file("make.sh"), noList)))
                 .isInstanceOf(IOException.class)
@@ -90,7 +90,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void changedFilesCountForNewConnectionsAndBrokenOnesDont() throws Exception {
+    void reloadsValidFilesForNewConnectionsAndIgnoresInvalidOnes() throws Exception {
         Path pem = folder.resolve("server.pem");
         Path key = folder.resolve("server.key");
         copy("ec", pem, key, 1);
@@ -123,10 +123,10 @@ class ServerTlsTest {
                 TestTls.file("rsa.pem"), TestTls.file("rsa.key"), TestTls.ANYBODY, List.of(suites), Versions.BOTH);
     }
 
-    private static TlsSettings required(Path authorities, Path revoked) {
+    private static TlsSettings required(Path caFile, Path revoked) {
         return TestTls.files(
                 "ec",
                 new Clients(
-                        Certificates.REQUIRED, Optional.of(authorities), Optional.of(revoked), new AllowedName.Any()));
+                        Certificates.REQUIRED, Optional.of(caFile), Optional.of(revoked), new AllowedName.Any()));
     }
 }

@@ -21,7 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class TestTls {
     /** Requests no client certificate. */
     public static final Clients ANYBODY =
-            new Clients(Certificates.NOT_ASKED, Optional.empty(), Optional.empty(), new AllowedName.Any());
+            new Clients(Certificates.NOT_REQUESTED, Optional.empty(), Optional.empty(), new AllowedName.Any());
 
     private TestTls() {}
 

@@ -18,7 +18,7 @@ class AuthRolesTest {
     private final V2AuthRun run = new V2AuthRun();
 
     @Test
-    void roleIsMadeWithItsPatternsAsTheyCame() {
+    void createsRoleWithPatternsAsSent() {
         V2Permissions permissions = new V2Permissions(TextList.of("/b", "/a", "/b"), TextList.ABSENT);
 
         assertThat(run.apply(new V2AuthChange.CreateRole("r", permissions)))
@@ -27,7 +27,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void roleIsMadeOnce() {
+    void rejectsDuplicateRole() {
         run.with(new V2AuthChange.CreateRole("r", V2Permissions.ABSENT));
 
         assertThat(run.apply(new V2AuthChange.CreateRole("r", V2Permissions.ALL)))
@@ -45,7 +45,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void patternThatIsThereCannotBeGranted() {
+    void rejectsDuplicateGrant() {
         run.with(new V2AuthChange.CreateRole("r", new V2Permissions(TextList.of("/x"), TextList.of("/y"))));
 
         assertThat(run.apply(grant("r", reading("/n", "/x"))))
@@ -56,7 +56,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void revokePassesOverWhatIsNotThere() {
+    void revokeIgnoresMissingPatterns() {
         run.with(new V2AuthChange.CreateRole("r", reading("/a", "/b")));
 
         assertThat(run.apply(revoke("r", reading("/n", "/b"))))
@@ -66,7 +66,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void whatIsGrantedAndRevokedAtOnceIsRevoked() {
+    void revokeWinsOverGrantInSameRequest() {
         run.with(new V2AuthChange.CreateRole("r", V2Permissions.ABSENT));
 
         assertThat(run.apply(
@@ -75,24 +75,24 @@ class AuthRolesTest {
     }
 
     @Test
-    void unknownRoleIsNamedInTwoWays() {
+    void updateAndDeleteReportUnknownRoleDifferently() {
         assertThat(run.apply(grant("r", V2Permissions.ALL))).isEqualTo(missing("auth: Role r does not exist."));
         assertThat(run.apply(new V2AuthChange.DeleteRole("r"))).isEqualTo(missing("auth: Role r doesn't exist."));
     }
 
     @Test
     void rootIsBuiltInAndNeverChanges() {
-        AuthOutcome refused = forbidden("auth: Cannot modify role root: is root role.");
+        AuthOutcome rejected = forbidden("auth: Cannot modify role root: is root role.");
 
         assertThat(run.apply(new V2AuthChange.CreateRole("root", V2Permissions.ABSENT)))
-                .isEqualTo(refused);
-        assertThat(run.apply(revoke("root", V2Permissions.ALL))).isEqualTo(refused);
-        assertThat(run.apply(new V2AuthChange.DeleteRole("root"))).isEqualTo(refused);
+                .isEqualTo(rejected);
+        assertThat(run.apply(revoke("root", V2Permissions.ALL))).isEqualTo(rejected);
+        assertThat(run.apply(new V2AuthChange.DeleteRole("root"))).isEqualTo(rejected);
         assertThat(run.auth().role("root")).contains(V2Role.ROOT);
     }
 
     @Test
-    void removedRoleIsGoneButStaysWithItsUsers() {
+    void deletedRoleRemainsInUsersRoleLists() {
         run.with(new V2AuthChange.CreateRole("r", V2Permissions.ABSENT))
                 .withUser("a", "r")
                 .with(new V2AuthChange.DeleteRole("r"));
@@ -103,7 +103,7 @@ class AuthRolesTest {
     }
 
     @Test
-    void listHasRootInItsPlaceAndHidesWhatBeginsWithAnUnderscore() {
+    void listIncludesRootAndHidesUnderscoreNames() {
         for (String name : new String[] {"z", "_h", "a"}) {
             run.with(new V2AuthChange.CreateRole(name, V2Permissions.ABSENT));
         }

@@ -22,7 +22,7 @@ class AuthUsersTest {
     private final V2AuthRun run = new V2AuthRun();
 
     @Test
-    void userIsMadeWithItsRolesAsTheyCame() {
+    void createsUserWithRolesAsSent() {
         TextList roles = TextList.of("z", "a", "z");
 
         assertThat(run.apply(put("b", roles))).isEqualTo(new AuthOutcome.UserCreated(new V2User("b", OLD, roles)));
@@ -46,7 +46,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void putOfAKnownUserWithRolesIsRefused() {
+    void rejectsPutOfAKnownUserWithRoles() {
         run.withUser("a", "r");
 
         assertThat(run.apply(put("a", TextList.of("r")))).isEqualTo(conflict("auth: User a already exists."));
@@ -55,17 +55,17 @@ class AuthUsersTest {
 
     @Test
     void newUserNeedsAPassword() {
-        AuthOutcome refused = invalid("auth: Cannot create user a with an empty password");
+        AuthOutcome rejected = invalid("auth: Cannot create user a with an empty password");
 
         assertThat(run.apply(new V2AuthChange.PutUser("a", Optional.empty(), TextList.ABSENT)))
-                .isEqualTo(refused);
+                .isEqualTo(rejected);
         run.withUser("a");
         assertThat(run.apply(new V2AuthChange.PutUser("a", Optional.empty(), TextList.of("r"))))
-                .isEqualTo(refused);
+                .isEqualTo(rejected);
     }
 
     @Test
-    void firstUpdateMakesAnEmptyListOfOneThatWasNeverSentTheNextIsRefused() {
+    void noOpUpdateSucceedsOnlyWhileRoleListIsAbsent() {
         V2AuthChange nothing = new V2AuthChange.PutUser("a", Optional.empty(), TextList.ABSENT);
         run.withUser("a");
 
@@ -75,7 +75,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void roleThatIsThereCannotBeGranted() {
+    void rejectsDuplicateGrant() {
         run.withUser("a", "r");
 
         assertThat(run.apply(update("a", List.of("r"), List.of())))
@@ -86,7 +86,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void roleThatIsNotThereCannotBeRevoked() {
+    void rejectsRevokeOfUngrantedRole() {
         run.withUser("a", "r");
 
         assertThat(run.apply(update("a", List.of(), List.of("n"))))
@@ -125,7 +125,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void rootStaysWhileAuthIsOn() {
+    void cannotDeleteRootWhileAuthIsEnabled() {
         run.withUser("root").with(new V2AuthChange.Enable());
 
         assertThat(run.apply(new V2AuthChange.DeleteUser("root")))
@@ -135,7 +135,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void listIsInTheOrderOfUtf8AndHidesWhatBeginsWithAnUnderscore() {
+    void listsInUtf8OrderAndHidesUnderscoreNames() {
         for (String name : List.of("\ud83d\ude00", "\uffee", "\u00e9", "b", "_a", "a", "B")) {
             run.withUser(name);
         }
@@ -146,7 +146,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void bytesFollowWhatIsThere() {
+    void tracksMemoryUse() {
         run.withUser("ab", "r");
         assertThat(run.auth().bytes()).isEqualTo(224 + 48 + 2 * 2 + 48 + 2);
 
@@ -158,7 +158,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void nameThatCannotBePartOfAPathIsNone() {
+    void rejectsNameThatIsNotPathSegment() {
         assertThatThrownBy(() -> new V2User("", OLD, TextList.ABSENT)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new V2User("a/b", OLD, TextList.ABSENT)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -18,12 +18,12 @@ class BytesTest {
     }
 
     @Test
-    void whatIsNoUtf8IsShownAsReplacementCharacter() {
+    void showsInvalidUtf8AsReplacementCharacter() {
         assertThat(Bytes.copyOf(new byte[] {'a', (byte) 0xff}, 0, 2)).hasToString("a\ufffd");
     }
 
     @Test
-    void laterChangesOfTheSourceDoNotMatter() {
+    void copiesSourceArray() {
         byte[] source = {'a', 'b', 'c', 'd'};
         Bytes bytes = Bytes.copyOf(source, 1, 3);
 
@@ -33,7 +33,7 @@ class BytesTest {
     }
 
     @Test
-    void emptyIsAlwaysTheSame() {
+    void reusesEmptyInstance() {
         assertThat(Bytes.of("")).isSameAs(Bytes.EMPTY);
         assertThat(Bytes.copyOf(new byte[3], 2, 2)).isSameAs(Bytes.EMPTY);
         assertThat(Bytes.join(" ", List.of())).isSameAs(Bytes.EMPTY);
@@ -42,7 +42,7 @@ class BytesTest {
     }
 
     @Test
-    void orderIsThatOfUnsignedBytes() {
+    void comparesAsUnsignedBytes() {
         List<Bytes> ordered = List.of(
                 Bytes.EMPTY,
                 Bytes.of("\u0000"),
@@ -70,7 +70,7 @@ class BytesTest {
     }
 
     @Test
-    void copiesGoWhereTheyShould() {
+    void copiesToTargetOffset() {
         byte[] array = new byte[4];
 
         Bytes.of("ab").copyTo(array, 1);
@@ -80,13 +80,13 @@ class BytesTest {
     }
 
     @Test
-    void handedOverBytesAreNotCopied() {
+    void owningDoesNotCopy() {
         assertThat(Bytes.owning("abc".getBytes(UTF_8))).isEqualTo(Bytes.of("abc"));
         assertThat(Bytes.owning(new byte[0])).isSameAs(Bytes.EMPTY);
     }
 
     @Test
-    void joinPutsTheSeparatorBetween() {
+    void joinsWithSeparator() {
         List<Bytes> parts = Stream.of("a", "", "b").map(Bytes::of).toList();
 
         assertThat(Bytes.join(", ", parts)).isEqualTo(Bytes.of("a, , b"));

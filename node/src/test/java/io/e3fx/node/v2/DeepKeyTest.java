@@ -43,7 +43,7 @@ class DeepKeyTest {
         store = store.expire(NOW.plusSeconds(7)).next();
         store = next(store.create(deep, value("4"), in(30), NOW));
         KeyChange.Done removal = (KeyChange.Done) store.delete(key("/d"), Deletion.RECURSIVE, NOW);
-        assertThat(removal.applied().tookAway(deep)).isTrue();
+        assertThat(removal.applied().removedDescendant(deep)).isTrue();
         assertThat(removal.next().due()).isEmpty();
         return removal.next();
     }

@@ -62,9 +62,9 @@ class EventHistoryTest {
     }
 
     @Test
-    void changesOutsideTheKeyspaceTakePlaces() {
+    void nonKeyChangesCountTowardCapacity() {
         writes(1000);
-        EventHistory history = keys.store().withIndexTaken().withIndexTaken().history();
+        EventHistory history = keys.store().withIndexConsumed().withIndexConsumed().history();
 
         assertThat(history.etcdIndex()).isEqualTo(1002);
         assertThat(history.oldestIndex()).isEqualTo(3);
@@ -73,7 +73,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void largeEventsPushOutOlderOnes() {
+    void largeEventsEvictOlderEvents() {
         writes(10);
         long bytes = history().bytes();
 
@@ -99,7 +99,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void whatWasLetGoDoesNotComeBack() {
+    void evictedEventsStayEvicted() {
         writes(10);
         EventHistory history = history().within(1).withoutEventAt(11).withoutEventAt(12);
 
@@ -108,9 +108,9 @@ class EventHistoryTest {
     }
 
     @Test
-    void refreshTakesAPlaceButIsNotFound() {
+    void refreshCountsTowardCapacityButNeverMatches() {
         keys.set("/a", "1");
-        keys.does(store -> store.set(key("/a"), same(), in(5), NOW));
+        keys.applies(store -> store.set(key("/a"), same(), in(5), NOW));
         V2Event third = keys.set("/a", "3");
 
         assertThat(history().events()).hasSize(3);
@@ -118,7 +118,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void parentsMadeOnTheWayAreNoEvents() {
+    void implicitParentsHaveNoEvents() {
         keys.set("/a/b", "1");
 
         assertThat(first("/a", Depth.NODE)).isEmpty();
@@ -126,9 +126,9 @@ class EventHistoryTest {
     }
 
     @Test
-    void updateOfDirectoryStandsUnderItsNewIndex() {
+    void recordsDirectoryUpdateUnderNewIndex() {
         keys.makeDirectory("/a");
-        V2Event update = keys.does(store -> store.update(key("/a"), value(""), in(5), NOW));
+        V2Event update = keys.applies(store -> store.update(key("/a"), value(""), in(5), NOW));
 
         assertThat(history().firstFor(ALL, 2)).contains(update);
     }
@@ -142,7 +142,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void hiddenKeysAreSeenFromAbove() {
+    void ancestorWatchMatchesHiddenKeys() {
         V2Event event = keys.set("/a/_b/c", "1");
 
         assertThat(first("/a", Depth.RECURSIVE)).contains(event);
@@ -151,14 +151,14 @@ class EventHistoryTest {
     }
 
     @Test
-    void keyThatOnlyBeginsAlikeIsNotBelow() {
+    void stringPrefixIsNotAncestor() {
         keys.set("/foobar", "1");
 
         assertThat(first("/foo", Depth.RECURSIVE)).isEmpty();
     }
 
     @Test
-    void removalOfDirectoryFitsAllKeysThatBeginLikeIt() {
+    void directoryRemovalMatchesByStringPrefix() {
         keys.set("/foo/a", "1");
         V2Event removal = keys.delete("/foo");
 
@@ -172,7 +172,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void expiryOfDirectoryFitsLikeItsRemoval() {
+    void directoryExpiryMatchesLikeRemoval() {
         keys.makeDirectory("/foo", in(0));
         V2Event expired = keys.expire(NOW).getFirst();
 
@@ -180,7 +180,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void removalOfFileFitsOnlyItself() {
+    void fileRemovalMatchesOnlyItsKey() {
         keys.set("/foo", "1");
         V2Event removal = keys.delete("/foo");
 
@@ -190,7 +190,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void directoryThatReplacesFileIsNoRemoval() {
+    void replacingFileWithDirectoryIsNotRemoval() {
         keys.set("/foo", "1");
         keys.makeDirectory("/foo");
 
@@ -198,7 +198,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void olderHistoryStaysAsItWas() {
+    void isImmutable() {
         keys.set("/a", "1");
         EventHistory before = history();
         writes(2000);
@@ -217,7 +217,7 @@ class EventHistoryTest {
 
     private void writes(int count) {
         for (int i = 0; i < count; i++) {
-            keys.does(store -> store.set(key("/w"), value("1"), NEVER, NOW));
+            keys.applies(store -> store.set(key("/w"), value("1"), NEVER, NOW));
         }
     }
 

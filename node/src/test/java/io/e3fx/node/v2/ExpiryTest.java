@@ -18,14 +18,14 @@ class ExpiryTest {
     private static final long LAST_SECOND = Long.MAX_VALUE / 1_000_000_000L;
 
     @Test
-    void expirationIsTheArrivalAndTheTimeToLive() {
+    void expiresAtArrivalTimePlusTtl() {
         assertThat(Expiry.after(10, NOW)).isEqualTo(new Expiry(Instant.parse("2030-01-01T00:00:10.250Z")));
         assertThat(Expiry.after(0, NOW)).isEqualTo(new Expiry(NOW));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {9_223_372_036L, 9_223_372_037L, 100_000_000_000L, Long.MAX_VALUE, -1})
-    void longerThanEtcdsClockCountsIsNever(long ttlSeconds) {
+    void ttlBeyondEtcdRangeNeverExpires(long ttlSeconds) {
         assertThat(Expiry.after(ttlSeconds, NOW)).isEqualTo(Expiry.NEVER);
         assertThat(Expiry.after(ttlSeconds, NOW).isNever()).isTrue();
     }
@@ -41,7 +41,7 @@ class ExpiryTest {
     }
 
     @Test
-    void dueFromItsMomentOn() {
+    void isDueAtAndAfterExpiration() {
         Expiry expiry = Expiry.after(1, NOW);
 
         assertThat(expiry.isDueAt(NOW.plusSeconds(1).minusNanos(1))).isFalse();
@@ -51,27 +51,27 @@ class ExpiryTest {
 
     @ParameterizedTest
     @CsvSource({"0, 10", "1, 10", "999, 10", "1000, 9", "9000, 1", "9999, 1", "10000, 0", "11000, 0"})
-    void restIsRoundedUp(long afterMillis, long restSeconds) {
+    void roundsRemainingTtlUp(long afterMillis, long restSeconds) {
         Expiry expiry = Expiry.after(10, NOW);
 
         assertThat(expiry.ttlSecondsAt(NOW.plusMillis(afterMillis))).isEqualTo(restSeconds);
     }
 
     @Test
-    void restAfterANanosecondIsStillWhole() {
+    void reportsFullTtlAfterOneNanosecond() {
         assertThat(Expiry.after(1, NOW).ttlSecondsAt(NOW.plusNanos(1))).isEqualTo(1);
         assertThat(Expiry.after(1, NOW).ttlSecondsAt(NOW.minusNanos(1))).isEqualTo(2);
     }
 
     @Test
-    void neverHasNoRest() {
+    void remainingTtlIsZeroWithoutExpiry() {
         assertThat(Expiry.NEVER.ttlSecondsAt(Instant.MIN)).isZero();
         assertThat(Expiry.NEVER.isNever()).isTrue();
         assertThat(Expiry.after(1, NOW).isNever()).isFalse();
     }
 
     @Test
-    void dueIsOrderedByTimeThenByNamesFromTheTop() {
+    void ordersByTimeThenKey() {
         Instant later = NOW.plusNanos(1);
         List<ExpiringKey> ordered = List.of(
                 new ExpiringKey(NOW, KeyPath.of("/a")),

@@ -15,21 +15,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"/a/b", "a/b", "/a/b/", "//a///b//"})
-    void slashesOnlySeparate(String text) {
+    void ignoresRedundantSlashes(String text) {
         assertThat(KeyPath.of(text).names()).containsExactly(Bytes.of("a"), Bytes.of("b"));
         assertThat(KeyPath.of(text)).hasToString("/a/b");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/", "///"})
-    void noNameIsTheRoot(String text) {
+    void emptyPathIsRoot(String text) {
         assertThat(KeyPath.of(text)).isEqualTo(KeyPath.ROOT);
         assertThat(KeyPath.of(text).isRoot()).isTrue();
         assertThat(KeyPath.of(text)).hasToString("/");
     }
 
     @Test
-    void anyBytesButSlashMakeAName() {
+    void segmentAllowsAnyByteExceptSlash() {
         byte[] raw = {'/', (byte) 0xff, 0, ' ', '/', '.', '/', '.', '.'};
 
         KeyPath path = KeyPath.parse(raw);
@@ -39,7 +39,7 @@ class KeyPathTest {
     }
 
     @Test
-    void emptyNameIsRefused() {
+    void rejectsEmptyName() {
         List<Bytes> names = List.of(Bytes.of("a"), Bytes.EMPTY);
 
         assertThatThrownBy(() -> new KeyPath(names)).isInstanceOf(IllegalArgumentException.class);
@@ -47,7 +47,7 @@ class KeyPathTest {
     }
 
     @Test
-    void nameWithSlashIsRefused() {
+    void rejectsNameWithSlash() {
         Bytes name = Bytes.of("a/b");
 
         assertThatThrownBy(() -> KeyPath.ROOT.child(name)).isInstanceOf(IllegalArgumentException.class);
@@ -64,7 +64,7 @@ class KeyPathTest {
     }
 
     @Test
-    void childAndParentAreEachOthersOpposite() {
+    void childAndParentAreInverse() {
         KeyPath path = key("/a/b");
 
         assertThat(path.child(Bytes.of("c"))).isEqualTo(key("/a/b/c"));
@@ -93,7 +93,7 @@ class KeyPathTest {
         "/a/b, /a, false",
         "/a/b, /a/c/b, false",
     })
-    void isAtOrAboveItselfAndWhatIsBelow(String above, String below, boolean expected) {
+    void isAtOrAboveMatchesSelfAndDescendants(String above, String below, boolean expected) {
         assertThat(key(above).isAtOrAbove(key(below))).isEqualTo(expected);
     }
 
@@ -107,7 +107,7 @@ class KeyPathTest {
         "/a_/b_, 0, false",
         "/, 0, false",
     })
-    void isHiddenByAnyNameFromTheDepthOn(String path, int depth, boolean expected) {
+    void detectsHiddenSegmentsFromGivenDepth(String path, int depth, boolean expected) {
         assertThat(key(path).isHiddenBelow(depth)).isEqualTo(expected);
     }
 

@@ -145,7 +145,7 @@ final class NaiveKeyspace {
         return create(directory.child(Bytes.of(name)), content, expiry, now);
     }
 
-    Object update(KeyPath path, Content.OfFile content, Expiry expiry, Instant now) {
+    Object update(KeyPath path, Content.FileContent content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
             return error(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
@@ -163,12 +163,12 @@ final class NaiveKeyspace {
         NodeImage before = entry.image(path, now);
         index++;
         entry.expiry = expiry;
-        NodeImage kept = entry.image(path, now);
-        NodeImage told = new NodeImage(path, true, Optional.empty(), expiry, kept.ttlSeconds(), index, entry.created);
-        return new V2Event(Action.UPDATE, visibility(content), told, Optional.of(before));
+        NodeImage stored = entry.image(path, now);
+        NodeImage reported = new NodeImage(path, true, Optional.empty(), expiry, stored.ttlSeconds(), index, entry.created);
+        return new V2Event(Action.UPDATE, visibility(content), reported, Optional.of(before));
     }
 
-    Object compareAndSwap(KeyPath path, V2Condition condition, Content.OfFile content, Expiry expiry, Instant now) {
+    Object compareAndSwap(KeyPath path, V2Condition condition, Content.FileContent content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
             return error(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }
@@ -228,7 +228,7 @@ final class NaiveKeyspace {
         return new V2Event(action, visibility, entry.image(path, now), before);
     }
 
-    private V2Event change(Action action, KeyPath path, Content.OfFile content, Expiry expiry, Instant now) {
+    private V2Event change(Action action, KeyPath path, Content.FileContent content, Expiry expiry, Instant now) {
         Entry entry = entry(path);
         NodeImage before = entry.image(path, now);
         index++;

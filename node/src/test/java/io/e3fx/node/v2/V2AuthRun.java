@@ -24,7 +24,7 @@ final class V2AuthRun {
     /** Applies a change that must succeed. */
     V2AuthRun with(V2AuthChange change) {
         AuthOutcome outcome = apply(change);
-        if (outcome instanceof AuthOutcome.Refused) {
+        if (outcome instanceof AuthOutcome.Rejected) {
             throw new AssertionError(outcome);
         }
         return this;
@@ -67,18 +67,18 @@ final class V2AuthRun {
     }
 
     static AuthOutcome conflict(String message) {
-        return new AuthOutcome.Refused(new AuthRefusal.Conflict(message));
+        return new AuthOutcome.Rejected(new AuthRejection.Conflict(message));
     }
 
     static AuthOutcome missing(String message) {
-        return new AuthOutcome.Refused(new AuthRefusal.Missing(message));
+        return new AuthOutcome.Rejected(new AuthRejection.Missing(message));
     }
 
     static AuthOutcome invalid(String message) {
-        return new AuthOutcome.Refused(new AuthRefusal.Invalid(message));
+        return new AuthOutcome.Rejected(new AuthRejection.Invalid(message));
     }
 
     static AuthOutcome forbidden(String message) {
-        return new AuthOutcome.Refused(new AuthRefusal.Forbidden(message));
+        return new AuthOutcome.Rejected(new AuthRejection.Forbidden(message));
     }
 }

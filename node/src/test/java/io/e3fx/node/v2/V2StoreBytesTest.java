@@ -19,21 +19,21 @@ class V2StoreBytesTest {
     private final long empty = bytes();
 
     @Test
-    void fileTakesItsNameItsValueAndAConstant() {
+    void countsNameValueAndOverhead() {
         keys.set("/abc", "12345");
 
         assertThat(bytes() - empty).isEqualTo(NODE + 3 + 5);
     }
 
     @Test
-    void directoriesMadeOnTheWayCountToo() {
+    void countsImplicitParents() {
         keys.set("/a/bb/c", "1");
 
         assertThat(bytes() - empty).isEqualTo(3 * NODE + 1 + 2 + 1 + 1);
     }
 
     @Test
-    void anotherValueCountsInsteadOfTheFirst() {
+    void newValueReplacesOldSize() {
         keys.set("/a", "12345");
         keys.set("/a", "1");
 
@@ -41,22 +41,22 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void expirationTakesItsKeyAndAConstant() {
+    void countsKeyAndOverheadPerExpiration() {
         keys.set("/a/b", "1", in(5));
 
         assertThat(bytes() - empty).isEqualTo(2 * NODE + 3 + DUE + 2 * NAME + 4);
     }
 
     @Test
-    void expirationThatIsTakenAwayIsFree() {
+    void removingTtlFreesSpace() {
         keys.set("/a", "1", in(5));
-        keys.does(store -> store.update(key("/a"), value("1"), NEVER, NOW));
+        keys.applies(store -> store.update(key("/a"), value("1"), NEVER, NOW));
 
         assertThat(bytes() - empty).isEqualTo(NODE + 2);
     }
 
     @Test
-    void deletedDirectoryIsFreeWithAllBelow() {
+    void deletingDirectoryFreesSubtree() {
         keys.set("/a/b", "1", in(5));
         keys.set("/a/c/d", "1");
         keys.delete("/a");
@@ -65,7 +65,7 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void expiredDirectoryIsFreeWithAllBelow() {
+    void expiringDirectoryFreesSubtree() {
         keys.makeDirectory("/a", in(1));
         keys.set("/a/b", "1", in(5));
         keys.expire(NOW.plusSeconds(1));
@@ -74,14 +74,14 @@ class V2StoreBytesTest {
     }
 
     @Test
-    void refusalAndIndexOfAnotherChangeTakeNothing() {
-        keys.refuses(store -> store.update(key("/a/b"), value("1"), NEVER, NOW));
+    void rejectionsAndNonKeyChangesUseNoSpace() {
+        keys.rejects(store -> store.update(key("/a/b"), value("1"), NEVER, NOW));
 
-        assertThat(keys.store().withIndexTaken().bytes()).isEqualTo(empty);
+        assertThat(keys.store().withIndexConsumed().bytes()).isEqualTo(empty);
     }
 
     @Test
-    void restoredKeyspaceCountsTheSame() {
+    void restoredKeyspaceHasSameSize() {
         keys.set("/a/b", "1", in(5));
         keys.set("/a/c/d", "12345");
 

@@ -33,41 +33,41 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void swapWhereTheValueFits() {
-        assertThat(keys.does(store -> swap(store, "/a", hasValue("1"))))
+    void swapsIfValueMatches() {
+        assertThat(keys.applies(store -> swap(store, "/a", hasValue("1"))))
                 .isEqualTo(event(COMPARE_AND_SWAP, file("/a", "new", 3, 2), file("/a", "1", 2, 2)));
         assertThat(keys.image("/a")).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
-    void swapWhereTheIndexFits() {
-        assertThat(keys.does(store -> swap(store, "/a", hasIndex(2))).node()).isEqualTo(file("/a", "new", 3, 2));
+    void swapsIfIndexMatches() {
+        assertThat(keys.applies(store -> swap(store, "/a", hasIndex(2))).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
-    void swapWhereBothFit() {
+    void swapsIfBothMatch() {
         V2Condition both = new V2Condition(Optional.of(Bytes.of("1")), 2);
 
-        assertThat(keys.does(store -> swap(store, "/a", both)).node()).isEqualTo(file("/a", "new", 3, 2));
+        assertThat(keys.applies(store -> swap(store, "/a", both)).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
-    void indexZeroIsNoComparison() {
-        assertThat(keys.does(store -> swap(store, "/a", hasIndex(0))).node()).isEqualTo(file("/a", "new", 3, 2));
+    void indexZeroSkipsComparison() {
+        assertThat(keys.applies(store -> swap(store, "/a", hasIndex(0))).node()).isEqualTo(file("/a", "new", 3, 2));
     }
 
     @Test
-    void createdIndexStaysOverSwaps() {
-        keys.does(store -> swap(store, "/a", hasValue("1")));
-        keys.does(store -> swap(store, "/a", hasIndex(3)));
+    void swapPreservesCreatedIndex() {
+        keys.applies(store -> swap(store, "/a", hasValue("1")));
+        keys.applies(store -> swap(store, "/a", hasIndex(3)));
 
         assertThat(keys.image("/a")).isEqualTo(file("/a", "new", 4, 2));
     }
 
     @Test
-    void swapGivesAndTakesTimeToLive() {
-        V2Event given = keys.does(store -> store.compareAndSwap(key("/a"), hasIndex(2), value("1"), in(20), NOW));
-        V2Event taken = keys.does(store -> swap(store, "/a", hasIndex(3)));
+    void swapSetsAndClearsTtl() {
+        V2Event given = keys.applies(store -> store.compareAndSwap(key("/a"), hasIndex(2), value("1"), in(20), NOW));
+        V2Event taken = keys.applies(store -> swap(store, "/a", hasIndex(3)));
 
         assertThat(given.node()).isEqualTo(expiring(file("/a", "1", 3, 2), 20));
         assertThat(taken)
@@ -76,7 +76,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void onlyWhatIsWrongIsNamed() {
+    void reportsOnlyFailedComparisons() {
         assertThat(failureOf(hasValue("x"))).isEqualTo("[x != 1]");
         assertThat(failureOf(hasIndex(9))).isEqualTo("[9 != 2]");
         assertThat(failureOf(new V2Condition(Optional.of(Bytes.of("x")), 9))).isEqualTo("[x != 1] [9 != 2]");
@@ -86,7 +86,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void comparisonWithEmptyValueIsOne() {
+    void comparesWithEmptyValue() {
         assertThat(failureOf(hasValue(""))).isEqualTo("[ != 1]");
     }
 
@@ -96,12 +96,12 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void causeKeepsBytesThatAreNoUtf8() {
+    void causePreservesInvalidUtf8() {
         Bytes actual = bytes(0xe2, 0x82);
-        keys.does(store -> store.set(key("/a"), new Content.Value(actual), NEVER, NOW));
+        keys.applies(store -> store.set(key("/a"), new Content.Value(actual), NEVER, NOW));
         Bytes given = bytes(0xf0, 0x9f, 0x98);
 
-        StoreError error = keys.refuses(store -> swap(store, "/a", new V2Condition(Optional.of(given), 0)));
+        StoreError error = keys.rejects(store -> swap(store, "/a", new V2Condition(Optional.of(given), 0)));
 
         assertThat(error)
                 .isEqualTo(new StoreError(
@@ -109,59 +109,59 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void deleteWhereTheConditionHolds() {
-        assertThat(keys.does(store -> store.compareAndDelete(key("/a"), hasValue("1"), NOW)))
+    void deletesIfConditionHolds() {
+        assertThat(keys.applies(store -> store.compareAndDelete(key("/a"), hasValue("1"), NOW)))
                 .isEqualTo(event(COMPARE_AND_DELETE, removedFile("/a", 3, 2), file("/a", "1", 2, 2)));
         assertThat(keys.keys()).containsExactly("/other");
     }
 
     @Test
-    void deleteWhereItDoesNotHoldIsRefusedWith101() {
+    void rejectsDeleteWith101IfConditionFails() {
         V2Condition both = new V2Condition(Optional.of(Bytes.of("x")), 9);
 
-        assertThat(keys.refuses(store -> store.compareAndDelete(key("/a"), both, NOW)))
+        assertThat(keys.rejects(store -> store.compareAndDelete(key("/a"), both, NOW)))
                 .isEqualTo(error(COMPARE_FAILED, "[x != 1] [9 != 2]", 2));
     }
 
     @Test
-    void deleteTakesTheTimeToLiveAlong() {
+    void deleteRemovesTtl() {
         keys.set("/a", "1", in(5));
 
-        keys.does(store -> store.compareAndDelete(key("/a"), hasIndex(3), NOW));
+        keys.applies(store -> store.compareAndDelete(key("/a"), hasIndex(3), NOW));
 
         assertThat(keys.store().due()).isEmpty();
     }
 
     @Test
-    void missingKeyIsRefusedWith100() {
+    void rejectsMissingKeyWith100() {
         StoreError missing = error(KEY_NOT_FOUND, "/x", 2);
 
-        assertThat(keys.refuses(store -> swap(store, "/x/y", hasIndex(2)))).isEqualTo(missing);
-        assertThat(keys.refuses(store -> store.compareAndDelete(key("/x/y"), hasIndex(2), NOW)))
+        assertThat(keys.rejects(store -> swap(store, "/x/y", hasIndex(2)))).isEqualTo(missing);
+        assertThat(keys.rejects(store -> store.compareAndDelete(key("/x/y"), hasIndex(2), NOW)))
                 .isEqualTo(missing);
     }
 
     @Test
-    void keyBelowFileIsRefusedWith104() {
-        StoreError inTheWay = error(NOT_A_DIRECTORY, "/a", 2);
+    void rejectsKeyBelowFileWith104() {
+        StoreError blocking = error(NOT_A_DIRECTORY, "/a", 2);
 
-        assertThat(keys.refuses(store -> swap(store, "/a/b", hasIndex(2)))).isEqualTo(inTheWay);
-        assertThat(keys.refuses(store -> store.compareAndDelete(key("/a/b"), hasIndex(2), NOW)))
-                .isEqualTo(inTheWay);
+        assertThat(keys.rejects(store -> swap(store, "/a/b", hasIndex(2)))).isEqualTo(blocking);
+        assertThat(keys.rejects(store -> store.compareAndDelete(key("/a/b"), hasIndex(2), NOW)))
+                .isEqualTo(blocking);
     }
 
     @Test
-    void directoryIsRefusedWith102EvenWhenItsIndexFits() {
+    void rejectsDirectoryWith102EvenIfIndexMatches() {
         keys.makeDirectory("/d");
         StoreError directory = error(NOT_A_FILE, "/d", 3);
 
-        assertThat(keys.refuses(store -> swap(store, "/d", hasIndex(3)))).isEqualTo(directory);
-        assertThat(keys.refuses(store -> store.compareAndDelete(key("/d"), hasIndex(3), NOW)))
+        assertThat(keys.rejects(store -> swap(store, "/d", hasIndex(3)))).isEqualTo(directory);
+        assertThat(keys.rejects(store -> store.compareAndDelete(key("/d"), hasIndex(3), NOW)))
                 .isEqualTo(directory);
     }
 
     private String failureOf(V2Condition condition) {
-        StoreError error = keys.refuses(store -> swap(store, "/a", condition));
+        StoreError error = keys.rejects(store -> swap(store, "/a", condition));
         assertThat(error.code()).isEqualTo(COMPARE_FAILED);
         return error.cause().toString();
     }

@@ -38,32 +38,32 @@ class V2StoreDirectoryTest {
 
     @Test
     void createMakesDirectory() {
-        assertThat(keys.does(store -> store.create(key("/a"), FOLDER, in(9), NOW)))
+        assertThat(keys.applies(store -> store.create(key("/a"), FOLDER, in(9), NOW)))
                 .isEqualTo(event(CREATE, expiring(directory("/a", 1, 1), 9)));
     }
 
     @Test
-    void setOnDirectoryIsRefusedWith102() {
+    void rejectsSetOnDirectoryWith102() {
         keys.set("/a/b", "1");
 
-        assertThat(keys.refuses(store -> store.set(key("/a"), value("1"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/a"), value("1"), NEVER, NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/a", 1));
-        assertThat(keys.refuses(store -> store.set(key("/a"), FOLDER, NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/a"), FOLDER, NEVER, NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/a", 1));
     }
 
     @Test
-    void createOfDirectoryOverAnythingIsRefusedWith105() {
+    void rejectsCreateOfDirectoryOverAnythingWith105() {
         keys.set("/a/b", "1");
 
-        assertThat(keys.refuses(store -> store.create(key("/a"), FOLDER, NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.create(key("/a"), FOLDER, NEVER, NOW)))
                 .isEqualTo(error(KEY_ALREADY_EXISTS, "/a", 1));
-        assertThat(keys.refuses(store -> store.create(key("/a/b"), FOLDER, NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.create(key("/a/b"), FOLDER, NEVER, NOW)))
                 .isEqualTo(error(KEY_ALREADY_EXISTS, "/a/b", 1));
     }
 
     @Test
-    void directoryReplacesFileAndItsTimeToLive() {
+    void directoryReplacesFileAndItsTtl() {
         keys.set("/a", "1", in(50));
 
         V2Event event = keys.makeDirectory("/a");
@@ -74,9 +74,9 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void updateOfDirectoryTellsTheNewIndexButTheNodeKeepsItsOwn() {
+    void updateReportsNewIndexButDirectoryKeepsOldIndex() {
         keys.set("/a/b", "1");
-        V2Event event = keys.does(store -> store.update(key("/a"), value(""), in(50), NOW));
+        V2Event event = keys.applies(store -> store.update(key("/a"), value(""), in(50), NOW));
 
         assertThat(event).isEqualTo(event(UPDATE, expiring(directory("/a", 2, 1), 50), directory("/a", 1, 1)));
         assertThat(keys.image("/a")).isEqualTo(expiring(directory("/a", 1, 1), 50));
@@ -87,34 +87,34 @@ class V2StoreDirectoryTest {
     void updateOfDirectoryWithoutTtlMakesItPermanent() {
         keys.makeDirectory("/a", in(50));
 
-        keys.does(store -> store.update(key("/a"), value(""), NEVER, NOW));
+        keys.applies(store -> store.update(key("/a"), value(""), NEVER, NOW));
 
         assertThat(keys.image("/a")).isEqualTo(directory("/a", 1, 1));
         assertThat(keys.store().due()).isEmpty();
     }
 
     @Test
-    void updateOfDirectoryWithValueIsRefusedWith102() {
+    void rejectsUpdateOfDirectoryWithValueWith102() {
         keys.makeDirectory("/a");
 
-        assertThat(keys.refuses(store -> store.update(key("/a"), value("1"), in(50), NOW)))
+        assertThat(keys.rejects(store -> store.update(key("/a"), value("1"), in(50), NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/a", 1));
         assertThat(keys.image("/a")).isEqualTo(directory("/a", 1, 1));
     }
 
     @Test
-    void plainDeleteOfDirectoryIsRefusedWith102EvenWhenItIsEmpty() {
+    void rejectsPlainDeleteOfDirectoryWith102EvenWhenItIsEmpty() {
         keys.makeDirectory("/a");
 
-        assertThat(keys.refuses(store -> store.delete(key("/a"), Deletion.FILE, NOW)))
+        assertThat(keys.rejects(store -> store.delete(key("/a"), Deletion.FILE, NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/a", 1));
     }
 
     @Test
-    void deleteOfEmptyDirectory() {
+    void deletesEmptyDirectory() {
         keys.makeDirectory("/a");
 
-        V2Event event = keys.does(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW));
+        V2Event event = keys.applies(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW));
 
         assertThat(event).isEqualTo(event(DELETE, directory("/a", 2, 1), directory("/a", 1, 1)));
         assertThat(keys.keys()).isEmpty();
@@ -124,7 +124,7 @@ class V2StoreDirectoryTest {
     void directoryWithChildrenIsNotRemovedAsEmpty() {
         keys.set("/a/b", "1");
 
-        assertThat(keys.refuses(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW)))
+        assertThat(keys.rejects(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW)))
                 .isEqualTo(error(DIRECTORY_NOT_EMPTY, "/a", 1));
     }
 
@@ -132,12 +132,12 @@ class V2StoreDirectoryTest {
     void directoryWithOnlyHiddenChildrenIsNotEmpty() {
         keys.set("/a/_b", "1");
 
-        assertThat(keys.refuses(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW)))
+        assertThat(keys.rejects(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW)))
                 .isEqualTo(error(DIRECTORY_NOT_EMPTY, "/a", 1));
     }
 
     @Test
-    void recursiveDeleteTakesEverythingInOneEvent() {
+    void recursiveDeleteEmitsOneEvent() {
         keys.set("/a/b/c", "1", in(10));
         keys.set("/a/_d", "2", in(20));
         keys.set("/ab", "3");
@@ -150,7 +150,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void removedDirectoryMayComeBackAsFile() {
+    void deletedDirectoryCanBeRecreatedAsFile() {
         keys.makeDirectory("/a");
         keys.delete("/a");
 
@@ -158,7 +158,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void deletionToldWhatItTookAway() {
+    void deleteReportsRemovedDescendants() {
         keys.set("/a/b/c", "1");
         keys.set("/ab", "1");
 
@@ -166,23 +166,23 @@ class V2StoreDirectoryTest {
 
         assertThat(change).isInstanceOf(KeyChange.Done.class);
         KeyChange.Applied applied = ((KeyChange.Done) change).applied();
-        assertThat(applied.tookAway(key("/a/b"))).isTrue();
-        assertThat(applied.tookAway(key("/a/b/c"))).isTrue();
-        assertThat(applied.tookAway(key("/a"))).isFalse();
-        assertThat(applied.tookAway(key("/a/b/c/d"))).isFalse();
-        assertThat(applied.tookAway(key("/a/x"))).isFalse();
-        assertThat(applied.tookAway(key("/ab"))).isFalse();
-        assertThat(applied.tookAway(key("/"))).isFalse();
+        assertThat(applied.removedDescendant(key("/a/b"))).isTrue();
+        assertThat(applied.removedDescendant(key("/a/b/c"))).isTrue();
+        assertThat(applied.removedDescendant(key("/a"))).isFalse();
+        assertThat(applied.removedDescendant(key("/a/b/c/d"))).isFalse();
+        assertThat(applied.removedDescendant(key("/a/x"))).isFalse();
+        assertThat(applied.removedDescendant(key("/ab"))).isFalse();
+        assertThat(applied.removedDescendant(key("/"))).isFalse();
     }
 
     @Test
-    void whatIsNoRemovalTookNothingAway() {
+    void nonRemovalReportsNoRemovedDescendants() {
         keys.set("/a", "1");
 
         KeyChange change = keys.store().set(key("/a"), FOLDER, NEVER, NOW);
 
         assertThat(change).isInstanceOf(KeyChange.Done.class);
-        assertThat(((KeyChange.Done) change).applied().tookAway(key("/a/b"))).isFalse();
+        assertThat(((KeyChange.Done) change).applied().removedDescendant(key("/a/b"))).isFalse();
     }
 
     @ParameterizedTest
@@ -190,9 +190,9 @@ class V2StoreDirectoryTest {
     void directoryBelowFileDoesNotExist(Deletion deletion) {
         keys.set("/f", "1");
 
-        assertThat(keys.refuses(store -> store.set(key("/f/d"), FOLDER, NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/f/d"), FOLDER, NEVER, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
-        assertThat(keys.refuses(store -> store.delete(key("/f/d"), deletion, NOW)))
+        assertThat(keys.rejects(store -> store.delete(key("/f/d"), deletion, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
     }
 }

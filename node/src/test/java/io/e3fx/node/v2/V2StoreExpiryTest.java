@@ -23,7 +23,7 @@ class V2StoreExpiryTest {
     private final V2StoreRun keys = new V2StoreRun();
 
     @Test
-    void timeToLiveIsShownFromTheStart() {
+    void reportsTtlOnCreation() {
         assertThat(keys.set("/a", "1", in(100))).isEqualTo(event(SET, expiring(file("/a", "1", 1, 1), 100)));
         assertThat(keys.store().nextExpiration()).contains(NOW.plusSeconds(100));
     }
@@ -35,7 +35,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void keyWithoutTimeToLiveStaysForEver() {
+    void keyWithoutTtlNeverExpires() {
         keys.set("/a", "1");
 
         assertThat(keys.expire(Instant.MAX)).isEmpty();
@@ -43,7 +43,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void keyIsThereUntilItsTimeAndGoneAtIt() {
+    void keyExpiresExactlyAtDeadline() {
         keys.set("/a", "1", in(10));
 
         assertThat(keys.expire(NOW.plusSeconds(10).minusNanos(1))).isEmpty();
@@ -53,7 +53,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void timeToLiveOfZeroIsStoredWithoutTtlFieldAndGoneAtTheNextTick() {
+    void zeroTtlIsOmittedAndExpiresOnNextTick() {
         assertThat(keys.set("/a", "1", in(0))).isEqualTo(event(SET, withoutTtl(file("/a", "1", 1, 1), 0)));
         assertThat(keys.keys()).containsExactly("/a");
         assertThat(keys.expire(NOW)).hasSize(1);
@@ -61,12 +61,12 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void hugeTimeToLiveIsNone() {
+    void hugeTtlMeansNoExpiry() {
         assertThat(keys.set("/a", "1", in(100_000_000_000L))).isEqualTo(event(SET, file("/a", "1", 1, 1)));
     }
 
     @Test
-    void keysGoInTheOrderOfTheirTimesEachAtItsOwnIndex() {
+    void expiresKeysInTimeOrderWithSeparateIndexes() {
         keys.set("/c", "3", in(1));
         keys.set("/a", "1", in(3));
         keys.set("/b", "2", in(2));
@@ -82,7 +82,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void keysOfTheSameTimeGoInTheOrderOfTheirNames() {
+    void expiresSimultaneousKeysInKeyOrder() {
         for (String key : List.of("/b", "/a/z", "/ab", "/a-", "/B")) {
             keys.set(key, "1", in(5));
         }
@@ -93,7 +93,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void directoryTakesItsChildrenAlongInOneEvent() {
+    void expiresDirectoryAndChildrenInOneEvent() {
         keys.makeDirectory("/d", in(5));
         keys.set("/d/a", "1", in(7));
         keys.set("/d/b/c", "2");
@@ -106,7 +106,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void childThatIsDueBeforeItsDirectoryGoesOnItsOwn() {
+    void expiresEarlierChildSeparately() {
         keys.makeDirectory("/d", in(5));
         keys.set("/d/a", "1", in(4));
 
@@ -116,31 +116,31 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void expiryToldWhatItTookAway() {
+    void expiryReportsRemovedDescendants() {
         keys.makeDirectory("/d", in(5));
         keys.set("/d/a", "1");
 
         V2Store.Expired expired = keys.store().expire(NOW.plusSeconds(5));
 
         assertThat(expired.applied()).hasSize(1);
-        assertThat(expired.applied().getFirst().tookAway(key("/d/a"))).isTrue();
-        assertThat(expired.applied().getFirst().tookAway(key("/d/b"))).isFalse();
+        assertThat(expired.applied().getFirst().removedDescendant(key("/d/a"))).isTrue();
+        assertThat(expired.applied().getFirst().removedDescendant(key("/d/b"))).isFalse();
     }
 
     @Test
-    void setWithoutTtlMakesKeyPermanentAndPrevNodeShowsTheRest() {
+    void setWithoutTtlClearsExpiryAndReportsPreviousTtl() {
         keys.set("/a", "1", in(100));
 
-        V2Event event = keys.does(store -> store.set(key("/a"), value("2"), NEVER, NOW.plusMillis(40_500)));
+        V2Event event = keys.applies(store -> store.set(key("/a"), value("2"), NEVER, NOW.plusMillis(40_500)));
 
         assertThat(event).isEqualTo(event(SET, file("/a", "2", 2, 2), withTtl(file("/a", "1", 1, 1), in(100), 60)));
         assertThat(keys.expire(Instant.MAX)).isEmpty();
     }
 
     @Test
-    void newTimeReplacesTheOldOne() {
+    void newTtlReplacesOldTtl() {
         keys.set("/a", "1", in(5));
-        keys.does(store -> store.update(key("/a"), value("2"), in(50), NOW));
+        keys.applies(store -> store.update(key("/a"), value("2"), in(50), NOW));
 
         assertThat(keys.expire(NOW.plusSeconds(49))).isEmpty();
         assertThat(keys.expire(NOW.plusSeconds(50))).hasSize(1);
@@ -171,7 +171,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void whatIsDueFollowsFromTheTree() {
+    void rebuildsExpirationsFromTree() {
         keys.makeDirectory("/d", in(5));
         keys.set("/d/a", "1", in(7));
         keys.set("/d/b", "1");

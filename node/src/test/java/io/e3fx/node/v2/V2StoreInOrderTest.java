@@ -32,7 +32,7 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void nameDoesNotDependOnTheLanguageOfTheMachine() {
+    void nameIsLocaleIndependent() {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {
@@ -43,35 +43,35 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void rootTakesThemToo() {
+    void createsInOrderKeysUnderRoot() {
         assertThat(post("/", value("1"))).isEqualTo(event(CREATE, file("/00000000000000000001", "1", 1, 1)));
     }
 
     @Test
-    void directoriesAndTimesToLiveAreFine() {
-        V2Event event = keys.does(store -> store.createInOrder(key("/_q/r"), new Content.Folder(), in(9), NOW));
+    void supportsDirectoriesAndTtls() {
+        V2Event event = keys.applies(store -> store.createInOrder(key("/_q/r"), new Content.Folder(), in(9), NOW));
 
         assertThat(event).isEqualTo(event(CREATE, expiring(directory("/_q/r/00000000000000000001", 1, 1), 9)));
         assertThat(keys.keys()).containsExactly("/_q", "/_q/r", "/_q/r/00000000000000000001");
     }
 
     @Test
-    void fileAsDirectoryIsRefusedWith104() {
+    void rejectsFileAsDirectoryWith104() {
         keys.set("/f", "1");
 
-        assertThat(keys.refuses(store -> store.createInOrder(key("/f"), value("1"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.createInOrder(key("/f"), value("1"), NEVER, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
-        assertThat(keys.refuses(store -> store.createInOrder(key("/f/q"), value("1"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.createInOrder(key("/f/q"), value("1"), NEVER, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
     }
 
     @Test
-    void nameThatIsTakenIsRefusedWith105UntilAnotherWrite() {
+    void rejectsNameThatIsTakenWith105UntilAnotherWrite() {
         keys.set("/q/00000000000000000002", "mine");
         StoreError taken = error(KEY_ALREADY_EXISTS, "/q/00000000000000000002", 1);
 
         for (int i = 0; i < 3; i++) {
-            assertThat(keys.refuses(store -> store.createInOrder(key("/q"), value("1"), NEVER, NOW)))
+            assertThat(keys.rejects(store -> store.createInOrder(key("/q"), value("1"), NEVER, NOW)))
                     .isEqualTo(taken);
         }
         keys.set("/other", "1");
@@ -80,6 +80,6 @@ class V2StoreInOrderTest {
     }
 
     private V2Event post(String directory, Content content) {
-        return keys.does(store -> store.createInOrder(key(directory), content, NEVER, NOW));
+        return keys.applies(store -> store.createInOrder(key(directory), content, NEVER, NOW));
     }
 }

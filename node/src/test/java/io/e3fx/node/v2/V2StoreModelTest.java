@@ -67,7 +67,7 @@ class V2StoreModelTest {
         KeyChange change = pair.real().get();
         Object outcome = switch (change) {
             case KeyChange.Done done -> done.applied().event();
-            case KeyChange.Refused(StoreError error) -> error;
+            case KeyChange.Rejected(StoreError error) -> error;
         };
         assertThat(outcome)
                 .as("%s, %s", what, pair.name())
@@ -84,7 +84,7 @@ class V2StoreModelTest {
         KeyPath key = randomKey();
         Expiry expiry = randomExpiry();
         Content content = randomContent();
-        Content.OfFile file = content instanceof Content.OfFile of ? of : new Content.Same();
+        Content.FileContent file = content instanceof Content.FileContent of ? of : new Content.Same();
         V2Condition condition = randomCondition(key);
         Deletion deletion = randomDeletion();
         return switch (random.nextInt(10)) {

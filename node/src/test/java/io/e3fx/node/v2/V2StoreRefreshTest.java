@@ -33,7 +33,7 @@ class V2StoreRefreshTest {
     void setKeepsTheValueButMakesANewNode() {
         keys.set("/a", "1", in(5));
 
-        V2Event event = keys.does(store -> store.set(key("/a"), same(), in(60), NOW));
+        V2Event event = keys.applies(store -> store.set(key("/a"), same(), in(60), NOW));
 
         assertThat(event)
                 .isEqualTo(refresh(SET, expiring(file("/a", "1", 2, 2), 60), expiring(file("/a", "1", 1, 1), 5)));
@@ -41,39 +41,39 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void setOfMissingKeyIsRefusedWith100AndMakesNoParents() {
-        assertThat(keys.refuses(store -> store.set(key("/a/b"), same(), in(60), NOW)))
+    void rejectsSetOfMissingKeyWith100AndMakesNoParents() {
+        assertThat(keys.rejects(store -> store.set(key("/a/b"), same(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
         assertThat(keys.keys()).isEmpty();
     }
 
     @Test
-    void setBelowFileIsRefusedWith104() {
+    void rejectsSetBelowFileWith104() {
         keys.set("/f", "1");
 
-        assertThat(keys.refuses(store -> store.set(key("/f/a"), same(), in(60), NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/f/a"), same(), in(60), NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
     }
 
     @Test
-    void setOfDirectoryIsRefusedWith102() {
+    void rejectsSetOfDirectoryWith102() {
         keys.makeDirectory("/d");
 
-        assertThat(keys.refuses(store -> store.set(key("/d"), same(), in(60), NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/d"), same(), in(60), NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/d", 1));
     }
 
     /** Matches etcd 3.4 when {@code dir=true} is also set. */
     @Test
-    void setToADirectoryTakesThePlaceOfAFileThatMustBeThere() {
-        assertThat(keys.refuses(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
+    void setToDirectoryRequiresAndReplacesExistingFile() {
+        assertThat(keys.rejects(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
         keys.set("/a", "1");
 
-        V2Event event = keys.does(store -> store.set(key("/a"), folderInPlace(), in(60), NOW));
+        V2Event event = keys.applies(store -> store.set(key("/a"), folderInPlace(), in(60), NOW));
 
         assertThat(event).isEqualTo(refresh(SET, expiring(directory("/a", 2, 2), 60), file("/a", "1", 1, 1)));
-        assertThat(keys.refuses(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
                 .isEqualTo(error(NOT_A_FILE, "/a", 2));
     }
 
@@ -81,16 +81,16 @@ class V2StoreRefreshTest {
     void updateKeepsTheCreatedIndexToo() {
         keys.set("/a", "1");
 
-        V2Event event = keys.does(store -> store.update(key("/a"), same(), in(60), NOW));
+        V2Event event = keys.applies(store -> store.update(key("/a"), same(), in(60), NOW));
 
         assertThat(event).isEqualTo(refresh(UPDATE, expiring(file("/a", "1", 2, 1), 60), file("/a", "1", 1, 1)));
     }
 
     @Test
-    void updateOfDirectoryIsFine() {
+    void refreshesDirectory() {
         keys.makeDirectory("/d", in(1000));
 
-        V2Event event = keys.does(store -> store.update(key("/d"), same(), in(50), NOW));
+        V2Event event = keys.applies(store -> store.update(key("/d"), same(), in(50), NOW));
 
         assertThat(event)
                 .isEqualTo(refresh(UPDATE, expiring(directory("/d", 2, 1), 50), expiring(directory("/d", 1, 1), 1000)));
@@ -98,8 +98,8 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void updateOfMissingKeyIsRefusedWith100() {
-        assertThat(keys.refuses(store -> store.update(key("/a"), same(), in(60), NOW)))
+    void rejectsUpdateOfMissingKeyWith100() {
+        assertThat(keys.rejects(store -> store.update(key("/a"), same(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
     }
 
@@ -109,27 +109,27 @@ class V2StoreRefreshTest {
         V2Condition holds = new V2Condition(Optional.of(Bytes.of("1")), 1);
         V2Condition fails = new V2Condition(Optional.of(Bytes.of("1")), 7);
 
-        V2Event event = keys.does(store -> store.compareAndSwap(key("/a"), holds, same(), in(60), NOW));
+        V2Event event = keys.applies(store -> store.compareAndSwap(key("/a"), holds, same(), in(60), NOW));
 
         assertThat(event)
                 .isEqualTo(refresh(COMPARE_AND_SWAP, expiring(file("/a", "1", 2, 1), 60), file("/a", "1", 1, 1)));
-        assertThat(keys.refuses(store -> store.compareAndSwap(key("/a"), fails, same(), in(9), NOW)))
+        assertThat(keys.rejects(store -> store.compareAndSwap(key("/a"), fails, same(), in(9), NOW)))
                 .isEqualTo(error(COMPARE_FAILED, "[7 != 2]", 2));
     }
 
     /** As in etcd 3.4, this is a normal create, because there is nothing to refresh. */
     @Test
-    void creationMakesAnEmptyValueAndIsTold() {
-        V2Event event = keys.does(store -> store.create(key("/a"), same(), in(60), NOW));
+    void createStoresEmptyValueAndNotifies() {
+        V2Event event = keys.applies(store -> store.create(key("/a"), same(), in(60), NOW));
 
         assertThat(event).isEqualTo(event(CREATE, expiring(file("/a", "", 1, 1), 60)));
-        assertThat(keys.refuses(store -> store.create(key("/a"), same(), in(60), NOW)))
+        assertThat(keys.rejects(store -> store.create(key("/a"), same(), in(60), NOW)))
                 .isEqualTo(error(KEY_ALREADY_EXISTS, "/a", 1));
     }
 
     @Test
-    void creationInOrderMakesAnEmptyValueAndIsTold() {
-        V2Event event = keys.does(store -> store.createInOrder(key("/q"), same(), in(60), NOW));
+    void createInOrderStoresEmptyValueAndNotifies() {
+        V2Event event = keys.applies(store -> store.createInOrder(key("/q"), same(), in(60), NOW));
 
         assertThat(event).isEqualTo(event(CREATE, expiring(file("/q/00000000000000000001", "", 1, 1), 60)));
     }

@@ -25,7 +25,7 @@ class V2StoreRootTest {
     private final V2StoreRun keys = new V2StoreRun();
 
     @BeforeEach
-    void somethingIsThere() {
+    void setUp() {
         keys.set("/a", "1");
     }
 
@@ -39,34 +39,34 @@ class V2StoreRootTest {
     }
 
     @Test
-    void everyPutOnTheRootIsRefusedWith107() {
+    void rejectsEveryPutOnTheRootWith107() {
         Content folder = new Content.Folder();
 
-        assertThat(keys.refuses(store -> store.set(ROOT, value("1"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.set(ROOT, value("1"), NEVER, NOW)))
                 .isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.set(ROOT, folder, NEVER, NOW))).isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.set(ROOT, same(), in(5), NOW))).isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.create(ROOT, value("1"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.set(ROOT, folder, NEVER, NOW))).isEqualTo(READ_ONLY);
+        assertThat(keys.rejects(store -> store.set(ROOT, same(), in(5), NOW))).isEqualTo(READ_ONLY);
+        assertThat(keys.rejects(store -> store.create(ROOT, value("1"), NEVER, NOW)))
                 .isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.create(ROOT, folder, NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.create(ROOT, folder, NEVER, NOW)))
                 .isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.update(ROOT, value(""), in(5), NOW)))
+        assertThat(keys.rejects(store -> store.update(ROOT, value(""), in(5), NOW)))
                 .isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.update(ROOT, same(), in(5), NOW)))
+        assertThat(keys.rejects(store -> store.update(ROOT, same(), in(5), NOW)))
                 .isEqualTo(READ_ONLY);
-        assertThat(keys.refuses(store -> store.compareAndSwap(ROOT, ANY_VALUE, value("2"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.compareAndSwap(ROOT, ANY_VALUE, value("2"), NEVER, NOW)))
                 .isEqualTo(READ_ONLY);
     }
 
     @ParameterizedTest
     @EnumSource
-    void deleteOfTheRootIsRefusedWith107(Deletion deletion) {
-        assertThat(keys.refuses(store -> store.delete(ROOT, deletion, NOW))).isEqualTo(READ_ONLY);
+    void rejectsDeleteOfTheRootWith107(Deletion deletion) {
+        assertThat(keys.rejects(store -> store.delete(ROOT, deletion, NOW))).isEqualTo(READ_ONLY);
     }
 
     @Test
-    void compareAndDeleteOfTheRootIsRefusedWith102WithoutCause() {
-        assertThat(keys.refuses(store -> store.compareAndDelete(ROOT, ANY_VALUE, NOW)))
+    void rejectsCompareAndDeleteOfTheRootWith102WithoutCause() {
+        assertThat(keys.rejects(store -> store.compareAndDelete(ROOT, ANY_VALUE, NOW)))
                 .isEqualTo(error(NOT_A_FILE, "", 1));
     }
 }

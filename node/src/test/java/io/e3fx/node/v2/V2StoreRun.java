@@ -26,7 +26,7 @@ final class V2StoreRun {
     }
 
     /** Applies a write that must succeed, increment the index and add its event to the history. */
-    V2Event does(Function<V2Store, KeyChange> write) {
+    V2Event applies(Function<V2Store, KeyChange> write) {
         KeyChange change = write.apply(store);
         assertThat(change).isInstanceOf(KeyChange.Done.class);
         KeyChange.Done done = (KeyChange.Done) change;
@@ -40,10 +40,10 @@ final class V2StoreRun {
     }
 
     /** Applies a write that must be rejected with the current index. */
-    StoreError refuses(Function<V2Store, KeyChange> write) {
+    StoreError rejects(Function<V2Store, KeyChange> write) {
         KeyChange change = write.apply(store);
-        assertThat(change).isInstanceOf(KeyChange.Refused.class);
-        StoreError error = ((KeyChange.Refused) change).error();
+        assertThat(change).isInstanceOf(KeyChange.Rejected.class);
+        StoreError error = ((KeyChange.Rejected) change).error();
         assertThat(error.etcdIndex()).isEqualTo(store.etcdIndex());
         return error;
     }
@@ -63,7 +63,7 @@ final class V2StoreRun {
     }
 
     V2Event set(String key, String value, Expiry expiry) {
-        return does(store -> store.set(key(key), value(value), expiry, NOW));
+        return applies(store -> store.set(key(key), value(value), expiry, NOW));
     }
 
     V2Event makeDirectory(String key) {
@@ -71,11 +71,11 @@ final class V2StoreRun {
     }
 
     V2Event makeDirectory(String key, Expiry expiry) {
-        return does(store -> store.set(key(key), new Content.Folder(), expiry, NOW));
+        return applies(store -> store.set(key(key), new Content.Folder(), expiry, NOW));
     }
 
     V2Event delete(String key) {
-        return does(store -> store.delete(key(key), Deletion.RECURSIVE, NOW));
+        return applies(store -> store.delete(key(key), Deletion.RECURSIVE, NOW));
     }
 
     /** The node as a read shows it. */

@@ -42,7 +42,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void setOverFileStartsItsCreatedIndexAgain() {
+    void setOverFileResetsCreatedIndex() {
         keys.set("/a", "1");
 
         V2Event event = keys.set("/a", "2");
@@ -52,7 +52,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void setWithTheSameValueIsASuccessToo() {
+    void setWithSameValueSucceeds() {
         keys.set("/a", "1");
 
         assertThat(keys.set("/a", "1")).isEqualTo(event(SET, file("/a", "1", 2, 2), file("/a", "1", 1, 1)));
@@ -74,7 +74,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void parentsThatAreThereKeepTheirIndexes() {
+    void existingParentsKeepTheirIndexes() {
         keys.set("/a/b", "1");
         keys.set("/a/c", "2");
         keys.delete("/a/b");
@@ -83,42 +83,42 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void setBelowFileIsRefusedWith104AndTheFileAsCause() {
+    void rejectsSetBelowFileWith104AndTheFileAsCause() {
         keys.set("/a/f", "1");
 
-        assertThat(keys.refuses(store -> store.set(key("/a/f/b/c"), value("2"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.set(key("/a/f/b/c"), value("2"), NEVER, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/a/f", 1));
     }
 
     @Test
     void createMakesFile() {
-        V2Event event = keys.does(store -> store.create(key("/a/b"), value("1"), NEVER, NOW));
+        V2Event event = keys.applies(store -> store.create(key("/a/b"), value("1"), NEVER, NOW));
 
         assertThat(event).isEqualTo(event(CREATE, file("/a/b", "1", 1, 1)));
         assertThat(keys.image("/a")).isEqualTo(directory("/a", 1, 1));
     }
 
     @Test
-    void createOverFileIsRefusedWith105() {
+    void rejectsCreateOverFileWith105() {
         keys.set("/a", "1");
 
-        assertThat(keys.refuses(store -> store.create(key("/a"), value("2"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.create(key("/a"), value("2"), NEVER, NOW)))
                 .isEqualTo(error(KEY_ALREADY_EXISTS, "/a", 1));
     }
 
     @Test
-    void createOverDirectoryIsRefusedWith105() {
+    void rejectsCreateOverDirectoryWith105() {
         keys.makeDirectory("/a");
 
-        assertThat(keys.refuses(store -> store.create(key("/a"), value("2"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.create(key("/a"), value("2"), NEVER, NOW)))
                 .isEqualTo(error(KEY_ALREADY_EXISTS, "/a", 1));
     }
 
     @Test
-    void createBelowFileIsRefusedWith104() {
+    void rejectsCreateBelowFileWith104() {
         keys.set("/f", "1");
 
-        assertThat(keys.refuses(store -> store.create(key("/f/a"), value("2"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.create(key("/f/a"), value("2"), NEVER, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
     }
 
@@ -126,7 +126,7 @@ class V2StoreWriteTest {
     void updateKeepsTheCreatedIndex() {
         keys.set("/a", "1");
 
-        V2Event event = keys.does(store -> store.update(key("/a"), value("2"), NEVER, NOW));
+        V2Event event = keys.applies(store -> store.update(key("/a"), value("2"), NEVER, NOW));
 
         assertThat(event).isEqualTo(event(UPDATE, file("/a", "2", 2, 1), file("/a", "1", 1, 1)));
         assertThat(keys.image("/a")).isEqualTo(file("/a", "2", 2, 1));
@@ -136,16 +136,16 @@ class V2StoreWriteTest {
     void updateOfMissingKeyNamesTheFirstMissingPart() {
         keys.makeDirectory("/a");
 
-        assertThat(keys.refuses(store -> store.update(key("/a/b/c"), value("1"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.update(key("/a/b/c"), value("1"), NEVER, NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a/b", 1));
         assertThat(keys.keys()).containsExactly("/a");
     }
 
     @Test
-    void updateBelowFileIsRefusedWith104() {
+    void rejectsUpdateBelowFileWith104() {
         keys.set("/f", "1");
 
-        assertThat(keys.refuses(store -> store.update(key("/f/a"), value("2"), NEVER, NOW)))
+        assertThat(keys.rejects(store -> store.update(key("/f/a"), value("2"), NEVER, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
     }
 
@@ -154,7 +154,7 @@ class V2StoreWriteTest {
     void fileIsDeletedByEveryKindOfDelete(Deletion deletion) {
         keys.set("/a", "1");
 
-        V2Event event = keys.does(store -> store.delete(key("/a"), deletion, NOW));
+        V2Event event = keys.applies(store -> store.delete(key("/a"), deletion, NOW));
 
         assertThat(event).isEqualTo(event(DELETE, removedFile("/a", 2, 1), file("/a", "1", 1, 1)));
         assertThat(keys.keys()).isEmpty();
@@ -162,19 +162,19 @@ class V2StoreWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void deleteOfMissingKeyIsRefusedWith100(Deletion deletion) {
+    void rejectsDeleteOfMissingKeyWith100(Deletion deletion) {
         keys.makeDirectory("/a");
 
-        assertThat(keys.refuses(store -> store.delete(key("/a/b/c"), deletion, NOW)))
+        assertThat(keys.rejects(store -> store.delete(key("/a/b/c"), deletion, NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a/b", 1));
     }
 
     @ParameterizedTest
     @EnumSource
-    void deleteBelowFileIsRefusedWith104(Deletion deletion) {
+    void rejectsDeleteBelowFileWith104(Deletion deletion) {
         keys.set("/f", "1");
 
-        assertThat(keys.refuses(store -> store.delete(key("/f/a"), deletion, NOW)))
+        assertThat(keys.rejects(store -> store.delete(key("/f/a"), deletion, NOW)))
                 .isEqualTo(error(NOT_A_DIRECTORY, "/f", 1));
     }
 
@@ -203,7 +203,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void olderStoreStaysAsItWas() {
+    void isImmutable() {
         keys.set("/a/b", "1");
         V2Store before = keys.store();
 
@@ -215,8 +215,8 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void changeOutsideTheKeyspaceTakesAnIndex() {
-        V2Store store = V2Store.EMPTY.withIndexTaken().withIndexTaken();
+    void nonKeyChangeConsumesIndex() {
+        V2Store store = V2Store.EMPTY.withIndexConsumed().withIndexConsumed();
 
         assertThat(store.etcdIndex()).isEqualTo(2);
         assertThat(store.history().events()).isEmpty();
@@ -224,11 +224,11 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void bytesThatAreNoUtf8AreKept() {
+    void preservesInvalidUtf8() {
         Bytes odd = Bytes.copyOf(new byte[] {(byte) 0xff, 0, (byte) 0xe2}, 0, 3);
         KeyPath path = KeyPath.ROOT.child(odd);
 
-        keys.does(store -> store.set(path, new Content.Value(odd), NEVER, NOW));
+        keys.applies(store -> store.set(path, new Content.Value(odd), NEVER, NOW));
 
         assertThat(keys.store().get(path)).isEqualTo(new Lookup.Found(new TreeNode.File(odd, 1, 1, NEVER)));
     }

@@ -35,7 +35,7 @@ class WatchScopeTest {
         "/, /foo, true",
         "/, /foo/a, true",
     })
-    void recursiveWatcherSeesWhatIsBelow(String watched, String changed, boolean seen) {
+    void recursiveWatcherSeesDescendants(String watched, String changed, boolean seen) {
         assertThat(recursive(watched).seesLive(key(changed))).isEqualTo(seen);
     }
 
@@ -51,12 +51,12 @@ class WatchScopeTest {
         "/a/_h, /a/_h/_i, false",
         "/a, /a/h_, true",
     })
-    void hiddenNamesAreNotSeenFromAbove(String watched, String changed, boolean seen) {
+    void ancestorWatcherSkipsHiddenKeys(String watched, String changed, boolean seen) {
         assertThat(recursive(watched).seesLive(key(changed))).isEqualTo(seen);
     }
 
     @Test
-    void namesAreComparedNotTheirText() {
+    void comparesSegmentsRatherThanStringPrefixes() {
         assertThat(recursive("/a/b").seesLive(key("/a//b/c"))).isTrue();
         assertThat(recursive("/a/b").seesLive(key("/ab"))).isFalse();
     }

@@ -29,18 +29,18 @@ class AuthStoreTest {
     private final V3AuthRun run = new V3AuthRun();
 
     @Test
-    void isNotEnabledWithoutAUserRootWhoHasTheRoleRoot() {
-        assertThat(run.refused(new Enable())).isEqualTo(V3Refusal.ROOT_USER_MISSING);
+    void enablingRequiresRootUserWithRootRole() {
+        assertThat(run.rejected(new Enable())).isEqualTo(V3Rejection.ROOT_USER_MISSING);
 
         run.done(addUser("root"));
-        assertThat(run.refused(new Enable())).isEqualTo(V3Refusal.ROOT_ROLE_MISSING);
+        assertThat(run.rejected(new Enable())).isEqualTo(V3Rejection.ROOT_ROLE_MISSING);
 
         run.done(new GrantRole("root", "root"), new Enable(), new Enable());
         assertThat(run.auth().isEnabled()).isTrue();
     }
 
     @Test
-    void revisionRisesWithEachChangeAndWithNothingElse() {
+    void revisionIncreasesOnlyOnChanges() {
         run.enabled();
         assertThat(run.auth().revision()).isEqualTo(3);
 
@@ -52,31 +52,31 @@ class AuthStoreTest {
     }
 
     @Test
-    void namesAreThereOnceAndNotEmpty() {
+    void rejectsDuplicateAndEmptyNames() {
         run.done(addUser("u"), new AddRole("r"));
 
-        assertThat(run.refused(addUser("u"))).isEqualTo(V3Refusal.USER_EXISTS);
-        assertThat(run.refused(addUser(""))).isEqualTo(V3Refusal.USER_EMPTY);
-        assertThat(run.refused(new AddRole("r"))).isEqualTo(V3Refusal.ROLE_EXISTS);
-        assertThat(run.refused(new AddRole(""))).isEqualTo(V3Refusal.ROLE_EMPTY);
+        assertThat(run.rejected(addUser("u"))).isEqualTo(V3Rejection.USER_EXISTS);
+        assertThat(run.rejected(addUser(""))).isEqualTo(V3Rejection.USER_EMPTY);
+        assertThat(run.rejected(new AddRole("r"))).isEqualTo(V3Rejection.ROLE_EXISTS);
+        assertThat(run.rejected(new AddRole(""))).isEqualTo(V3Rejection.ROLE_EMPTY);
     }
 
     @Test
-    void whatIsNotThereIsNotChanged() {
+    void rejectsChangesToMissingEntries() {
         run.done(addUser("u"), new AddRole("r"));
 
-        assertThat(run.refused(new DeleteUser("x"))).isEqualTo(V3Refusal.USER_NOT_FOUND);
-        assertThat(run.refused(new ChangePassword("x", hash(1)))).isEqualTo(V3Refusal.USER_NOT_FOUND);
-        assertThat(run.refused(new GrantRole("x", "r"))).isEqualTo(V3Refusal.USER_NOT_FOUND);
-        assertThat(run.refused(new GrantRole("u", "x"))).isEqualTo(V3Refusal.ROLE_NOT_FOUND);
-        assertThat(run.refused(new RevokeRole("u", "r"))).isEqualTo(V3Refusal.ROLE_NOT_GRANTED);
-        assertThat(run.refused(new DeleteRole("x"))).isEqualTo(V3Refusal.ROLE_NOT_FOUND);
-        assertThat(run.refused(grant("x", READ, key("a")))).isEqualTo(V3Refusal.ROLE_NOT_FOUND);
-        assertThat(run.refused(new RevokePermission("r", key("a")))).isEqualTo(V3Refusal.PERMISSION_NOT_GRANTED);
+        assertThat(run.rejected(new DeleteUser("x"))).isEqualTo(V3Rejection.USER_NOT_FOUND);
+        assertThat(run.rejected(new ChangePassword("x", hash(1)))).isEqualTo(V3Rejection.USER_NOT_FOUND);
+        assertThat(run.rejected(new GrantRole("x", "r"))).isEqualTo(V3Rejection.USER_NOT_FOUND);
+        assertThat(run.rejected(new GrantRole("u", "x"))).isEqualTo(V3Rejection.ROLE_NOT_FOUND);
+        assertThat(run.rejected(new RevokeRole("u", "r"))).isEqualTo(V3Rejection.ROLE_NOT_GRANTED);
+        assertThat(run.rejected(new DeleteRole("x"))).isEqualTo(V3Rejection.ROLE_NOT_FOUND);
+        assertThat(run.rejected(grant("x", READ, key("a")))).isEqualTo(V3Rejection.ROLE_NOT_FOUND);
+        assertThat(run.rejected(new RevokePermission("r", key("a")))).isEqualTo(V3Rejection.PERMISSION_NOT_GRANTED);
     }
 
     @Test
-    void secondPermissionForTheSameRangeTakesThePlaceOfTheFirst() {
+    void grantReplacesPermissionForSameRange() {
         run.done(
                 new AddRole("r"),
                 grant("r", READ, range("a", "c")),
@@ -91,7 +91,7 @@ class AuthStoreTest {
     }
 
     @Test
-    void deletedRoleIsTakenFromItsUsers() {
+    void deletingRoleRevokesItFromUsers() {
         run.done(addUser("u"), new AddRole("r"), new AddRole("s"));
         run.done(new GrantRole("u", "r"), new GrantRole("u", "s"), new DeleteRole("r"));
 
@@ -99,45 +99,45 @@ class AuthStoreTest {
     }
 
     @Test
-    void rootIsProtectedWhileItIsEnabled() {
+    void protectsRootWhileAuthIsEnabled() {
         run.enabled();
 
-        assertThat(run.refused(new DeleteUser("root"))).isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
-        assertThat(run.refused(new RevokeRole("root", "root"))).isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
-        assertThat(run.refused(new DeleteRole("root"))).isEqualTo(V3Refusal.INVALID_AUTH_MANAGEMENT);
+        assertThat(run.rejected(new DeleteUser("root"))).isEqualTo(V3Rejection.INVALID_AUTH_MANAGEMENT);
+        assertThat(run.rejected(new RevokeRole("root", "root"))).isEqualTo(V3Rejection.INVALID_AUTH_MANAGEMENT);
+        assertThat(run.rejected(new DeleteRole("root"))).isEqualTo(V3Rejection.INVALID_AUTH_MANAGEMENT);
 
         run.done(new Disable(), new RevokeRole("root", "root"), new DeleteUser("root"));
     }
 
     @Test
-    void onlyRootChangesUsersWhileItIsEnabled() {
+    void onlyRootChangesUsersWhileAuthIsEnabled() {
         run.enabled().done(addUser("u"));
 
-        assertThat(run.refused(new AddRole("r"), run.caller("u"))).isEqualTo(V3Refusal.PERMISSION_DENIED);
-        assertThat(run.refused(new AddRole("r"), run.caller("unknown"))).isEqualTo(V3Refusal.PERMISSION_DENIED);
-        assertThat(run.refused(new AddRole("r"), new Caller.Nobody())).isEqualTo(V3Refusal.USER_EMPTY);
+        assertThat(run.rejected(new AddRole("r"), run.caller("u"))).isEqualTo(V3Rejection.PERMISSION_DENIED);
+        assertThat(run.rejected(new AddRole("r"), run.caller("unknown"))).isEqualTo(V3Rejection.PERMISSION_DENIED);
+        assertThat(run.rejected(new AddRole("r"), new Caller.Anonymous())).isEqualTo(V3Rejection.USER_EMPTY);
         assertThat(run.auth()
                         .apply(new AddRole("r"), new Caller.User("root", 1))
-                        .refusal())
+                        .rejection())
                 .as("two changes may be under way")
                 .isEmpty();
     }
 
     @Test
-    void writeOfSomebodyWhoWasFoundBeforeAChangeIsRefused() {
+    void rejectsWriteWithStaleAuthRevision() {
         run.enabled().done(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
         run.done(grant("r", WRITE, key("a")));
         Caller before = run.caller("u");
-        assertThat(run.auth().refusal(before, put("a", "x"), V3Leases.NONE)).isEmpty();
+        assertThat(run.auth().rejection(before, put("a", "x"), V3Leases.NONE)).isEmpty();
 
         run.done(new AddRole("s"));
 
-        assertThat(run.auth().refusal(before, put("a", "x"), V3Leases.NONE)).contains(V3Refusal.AUTH_REVISION_OLD);
+        assertThat(run.auth().rejection(before, put("a", "x"), V3Leases.NONE)).contains(V3Rejection.AUTH_REVISION_OLD);
     }
 
     @Test
-    void loginNeedsThePasswordThatTheUserHasNow() {
-        assertThat(run.refused(new Login("u", hash(0), "t"))).isEqualTo(V3Refusal.AUTH_NOT_ENABLED);
+    void loginRequiresCurrentPassword() {
+        assertThat(run.rejected(new Login("u", hash(0), "t"))).isEqualTo(V3Rejection.AUTH_NOT_ENABLED);
         run.enabled().done(addUser("u"), new AddUser("certified", Optional.empty()));
         AuthStore before = run.auth();
 
@@ -145,7 +145,7 @@ class AuthStoreTest {
         assertThat(run.auth()).as("tokens are no part of it").isSameAs(before);
 
         run.done(new ChangePassword("u", hash(1)), new ChangePassword("certified", hash(1)));
-        assertThat(run.refused(new Login("u", hash(0), "t"))).isEqualTo(V3Refusal.AUTH_FAILED);
-        assertThat(run.refused(new Login("certified", hash(1), "t"))).isEqualTo(V3Refusal.AUTH_FAILED);
+        assertThat(run.rejected(new Login("u", hash(0), "t"))).isEqualTo(V3Rejection.AUTH_FAILED);
+        assertThat(run.rejected(new Login("certified", hash(1), "t"))).isEqualTo(V3Rejection.AUTH_FAILED);
     }
 }

@@ -20,7 +20,7 @@ class CoveredRangeTest {
 
     /** Each bound and its immediate successor, which covers every gap between bounds. */
     private static final List<ByteString> KEYS = BOUNDS.stream()
-            .flatMap(bound -> Stream.of(bound, bound.withZeroBehind()))
+            .flatMap(bound -> Stream.of(bound, bound.successor()))
             .filter(key -> !key.isEmpty())
             .toList();
 

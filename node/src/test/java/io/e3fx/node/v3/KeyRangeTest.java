@@ -17,7 +17,7 @@ class KeyRangeTest {
     }
 
     @Test
-    void withoutRangeEndTheRangeIsTheVeryKey() {
+    void emptyRangeEndSelectsSingleKey() {
         assertThat(in("a", "")).containsExactly("a");
     }
 
@@ -27,7 +27,7 @@ class KeyRangeTest {
     }
 
     @Test
-    void zeroByteAsRangeEndIsNoEnd() {
+    void zeroByteRangeEndIsUnbounded() {
         assertThat(in("aa", "\0")).containsExactly("aa", "b", "\u00e9");
         assertThat(KEYS).allMatch(KeyRange.ALL::contains);
     }

@@ -47,7 +47,7 @@ class KeyspaceTest {
     }
 
     @Test
-    void eventsOfARevisionComeTogetherAndInOrderWithThePairsBefore() {
+    void returnsRevisionEventsInOrderWithPreviousValues() {
         assertThat(KEYS.events(2, KeyRange.ALL)).containsExactly(event(A2));
         assertThat(KEYS.events(4, KeyRange.ALL)).containsExactly(event(A4, A2));
         assertThat(KEYS.events(5, KeyRange.ALL)).containsExactly(event(A5, A4), event(C5));
@@ -56,7 +56,7 @@ class KeyspaceTest {
     }
 
     @Test
-    void eventsAreThoseOfTheRangeAlone() {
+    void filtersEventsByRange() {
         assertThat(KEYS.events(5, KeyRange.of(ByteString.of("c")))).containsExactly(event(C5));
     }
 
@@ -73,10 +73,10 @@ class KeyspaceTest {
     }
 
     @Test
-    void sweepingLetsGoOfWhatCompactionForgot() {
+    void sweepFreesCompactedVersions() {
         Keyspace swept = KEYS.compacted(5).swept(1000);
 
-        assertThat(swept.isSweepLeft()).isFalse();
+        assertThat(swept.needsSweep()).isFalse();
         assertThat(swept.versions()).containsExactly(A5, A6, B3, C5);
         assertThat(swept.log()).containsExactly(A5, C5, A6);
 
@@ -86,10 +86,10 @@ class KeyspaceTest {
     }
 
     @Test
-    void sweepingInPiecesComesToTheSame() {
+    void incrementalSweepMatchesFullSweep() {
         Keyspace keys = KEYS.compacted(6);
         int steps = 0;
-        while (keys.isSweepLeft()) {
+        while (keys.needsSweep()) {
             keys = keys.swept(1);
             steps++;
         }
@@ -106,7 +106,7 @@ class KeyspaceTest {
 
     @Test
     void nothingIsSweptBeforeACompaction() {
-        assertThat(KEYS.isSweepLeft()).isFalse();
+        assertThat(KEYS.needsSweep()).isFalse();
         assertThat(KEYS.swept(1000)).isSameAs(KEYS);
     }
 

@@ -1,7 +1,7 @@
 package io.e3fx.node.v3;
 
-import io.e3fx.node.v3.V3Outcome.Answered;
-import io.e3fx.node.v3.V3Outcome.Refused;
+import io.e3fx.node.v3.V3Outcome.Succeeded;
+import io.e3fx.node.v3.V3Outcome.Rejected;
 import io.e3fx.node.v3.V3Request.Op;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,28 +62,28 @@ final class NaiveStore {
     }
 
     V3Outcome<?> apply(V3Request<?> request) {
-        V3Refusal refusal = refusal(request);
-        return refusal == null ? new Answered<>(answer(request)) : new Refused<>(refusal);
+        V3Rejection rejection = rejection(request);
+        return rejection == null ? new Succeeded<>(respond(request)) : new Rejected<>(rejection);
     }
 
-    private @Nullable V3Refusal refusal(V3Request<?> request) {
+    private @Nullable V3Rejection rejection(V3Request<?> request) {
         return switch (request) {
-            case V3Request.Txn txn when changesAKeyTwice(txn) -> V3Refusal.DUPLICATE_KEY;
+            case V3Request.Txn txn when changesAKeyTwice(txn) -> V3Rejection.DUPLICATE_KEY;
             case Op<?> op ->
-                flat(op).map(this::refusalOfOne)
+                flat(op).map(this::opRejection)
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null);
-            case V3Request.Compact(long to) when to <= compacted -> V3Refusal.COMPACTED;
-            case V3Request.Compact(long to) when to > revision() -> V3Refusal.FUTURE_REVISION;
+            case V3Request.Compact(long to) when to <= compacted -> V3Rejection.COMPACTED;
+            case V3Request.Compact(long to) when to > revision() -> V3Rejection.FUTURE_REVISION;
             case V3Request.Compact _ -> null;
-            case V3Request.LeaseGrant(long id, var _) when leases.containsKey(id) -> V3Refusal.LEASE_EXISTS;
+            case V3Request.LeaseGrant(long id, var _) when leases.containsKey(id) -> V3Rejection.LEASE_EXISTS;
             case V3Request.LeaseGrant _ -> null;
-            case V3Request.LeaseRevoke(long id) -> leases.containsKey(id) ? null : V3Refusal.LEASE_NOT_FOUND;
+            case V3Request.LeaseRevoke(long id) -> leases.containsKey(id) ? null : V3Rejection.LEASE_NOT_FOUND;
             case V3Request.LeaseRestart _,
                     V3Request.LeaseExpire _,
                     V3Request.LeaseCheckpoint _,
-                    V3Request.OfRoom<?> _ -> throw unknown();
+                    V3Request.QuotaChange<?> _ -> throw unknown();
         };
     }
 
@@ -91,15 +91,15 @@ final class NaiveStore {
         return new IllegalArgumentException("not in this model");
     }
 
-    private @Nullable V3Refusal refusalOfOne(Op<?> op) {
+    private @Nullable V3Rejection opRejection(Op<?> op) {
         return switch (op) {
-            case V3Request.Range range when range.revision() > revision() -> V3Refusal.FUTURE_REVISION;
-            case V3Request.Range range when range.revision() > 0 && range.revision() < compacted -> V3Refusal.COMPACTED;
+            case V3Request.Range range when range.revision() > revision() -> V3Rejection.FUTURE_REVISION;
+            case V3Request.Range range when range.revision() > 0 && range.revision() < compacted -> V3Rejection.COMPACTED;
             case V3Request.Put put
-            when put.lease() != 0 && !leases.containsKey(put.lease()) -> V3Refusal.LEASE_NOT_FOUND;
+            when put.lease() != 0 && !leases.containsKey(put.lease()) -> V3Rejection.LEASE_NOT_FOUND;
             case V3Request.Put put
             when put.options().stream().anyMatch(option -> option != Option.PREV_KV)
-                    && !pairsAt.getLast().containsKey(put.key()) -> V3Refusal.KEY_NOT_FOUND;
+                    && !pairsAt.getLast().containsKey(put.key()) -> V3Rejection.KEY_NOT_FOUND;
             default -> null;
         };
     }
@@ -113,7 +113,7 @@ final class NaiveStore {
     }
 
     private static boolean changesAKeyTwice(V3Request.Txn txn) {
-        return ways(txn).stream()
+        return branches(txn).stream()
                 .anyMatch(ops ->
                         ops.stream().anyMatch(op -> op instanceof V3Request.Put put && changes(ops, put.key()) > 1));
     }
@@ -127,36 +127,36 @@ final class NaiveStore {
     }
 
     /** Returns every sequence of operations that {@code op} could execute. */
-    private static List<List<Op<?>>> ways(Op<?> op) {
+    private static List<List<Op<?>>> branches(Op<?> op) {
         if (!(op instanceof V3Request.Txn txn)) {
             return List.of(List.of(op));
         }
         List<List<Op<?>>> all = new ArrayList<>();
         for (List<Op<?>> branch : List.of(txn.success(), txn.failure())) {
-            List<List<Op<?>>> ways = List.of(List.of());
+            List<List<Op<?>>> branches = List.of(List.of());
             for (Op<?> each : branch) {
                 List<List<Op<?>>> next = new ArrayList<>();
-                for (List<Op<?>> way : ways) {
-                    for (List<Op<?>> more : ways(each)) {
-                        next.add(Stream.concat(way.stream(), more.stream())
+                for (List<Op<?>> txnBranch : branches) {
+                    for (List<Op<?>> more : branches(each)) {
+                        next.add(Stream.concat(txnBranch.stream(), more.stream())
                                 .<Op<?>>map(o -> o)
                                 .toList());
                     }
                 }
-                ways = next;
+                branches = next;
             }
-            all.addAll(ways);
+            all.addAll(branches);
         }
         return all;
     }
 
-    private V3Response answer(V3Request<?> request) {
+    private V3Response respond(V3Request<?> request) {
         NavigableMap<ByteString, KeyValue> before = pairsAt.getLast();
         NavigableMap<ByteString, KeyValue> now = new TreeMap<>(before);
         List<KeyValue> changes = new ArrayList<>();
         V3Response response = null;
         switch (request) {
-            case Op<?> op -> response = carryOut(op, before, now, changes);
+            case Op<?> op -> response = execute(op, before, now, changes);
             case V3Request.Compact(long to) -> compacted = to;
             case V3Request.LeaseGrant(long id, long ttl) -> leases.put(id, ttl);
             case V3Request.LeaseRevoke(long id) -> {
@@ -166,7 +166,7 @@ final class NaiveStore {
             case V3Request.LeaseRestart _,
                     V3Request.LeaseExpire _,
                     V3Request.LeaseCheckpoint _,
-                    V3Request.OfRoom<?> _ -> throw unknown();
+                    V3Request.QuotaChange<?> _ -> throw unknown();
         }
         if (!changes.isEmpty()) {
             pairsAt.add(now);
@@ -175,7 +175,7 @@ final class NaiveStore {
         return response == null ? new V3Response.Done(revision()) : response;
     }
 
-    private V3Response carryOut(
+    private V3Response execute(
             Op<?> op,
             NavigableMap<ByteString, KeyValue> before,
             NavigableMap<ByteString, KeyValue> now,
@@ -211,7 +211,7 @@ final class NaiveStore {
                 boolean succeeded = holds(txn, before);
                 List<V3Response> responses = new ArrayList<>();
                 for (Op<?> each : succeeded ? txn.success() : txn.failure()) {
-                    responses.add(carryOut(each, before, now, changes));
+                    responses.add(execute(each, before, now, changes));
                 }
                 yield new V3Response.Txn(revision(changes), succeeded, responses);
             }

@@ -26,7 +26,7 @@ class PersistentListTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void randomChangesAreThoseOfAnyList(long seed) {
+    void randomEditsMatchReferenceList(long seed) {
         Random random = new Random(seed);
         List<Integer> expected = new ArrayList<>();
         PersistentList<Integer> sequence = PersistentList.of(expected);
@@ -53,7 +53,7 @@ class PersistentListTest {
     }
 
     @Test
-    void whatIsTakenInAtTheEndAndLetGoAtTheBeginningStaysAsItIs() {
+    void preservesElementsWhenUsedAsQueue() {
         PersistentList<Integer> sequence = PersistentList.of(List.of());
         for (int i = 0; i < 50_000; i++) {
             sequence = sequence.inserted(sequence.size(), i);
@@ -67,7 +67,7 @@ class PersistentListTest {
     }
 
     @Test
-    void listBeforeAChangeStaysAsItWas() {
+    void isImmutable() {
         PersistentList<String> before = PersistentList.of(List.of("a", "b"));
 
         before.inserted(0, "x").replaced(1, "y").removed(2);
@@ -77,7 +77,7 @@ class PersistentListTest {
     }
 
     @Test
-    void positionsOutsideAreRefused() {
+    void rejectsOutOfBoundsPositions() {
         PersistentList<String> one = PersistentList.of(List.of("a"));
 
         assertThatThrownBy(() -> one.get(1)).isInstanceOf(IndexOutOfBoundsException.class);

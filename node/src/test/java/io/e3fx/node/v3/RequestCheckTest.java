@@ -18,7 +18,7 @@ class RequestCheckTest {
     private static final int MAX_TXN_OPS = 128;
 
     @Test
-    void emptyKeyIsRefusedEverywhere() {
+    void rejectsEmptyKeyEverywhere() {
         Compare compare = new Compare(range("", "b"), Compare.Result.EQUAL, new Compare.Version(0));
 
         assertThat(List.of(
@@ -28,33 +28,33 @@ class RequestCheckTest {
                         txn(put("", "x")),
                         txn(txn(range(key("")))),
                         txn(List.of(compare), List.of(), List.of())))
-                .allSatisfy(request -> assertRefused(request, V3Refusal.KEY_NOT_PROVIDED));
+                .allSatisfy(request -> assertRejected(request, V3Rejection.KEY_NOT_PROVIDED));
     }
 
     @Test
-    void valueOrLeaseBesideTheOptionThatIgnoresItIsRefused() {
-        assertRefused(put("a", "1", Option.IGNORE_VALUE), V3Refusal.VALUE_PROVIDED);
-        assertRefused(put("a", "1", 5, Option.IGNORE_LEASE), V3Refusal.LEASE_PROVIDED);
+    void rejectsValueOrLeaseWithIgnoreOption() {
+        assertRejected(put("a", "1", Option.IGNORE_VALUE), V3Rejection.VALUE_PROVIDED);
+        assertRejected(put("a", "1", 5, Option.IGNORE_LEASE), V3Rejection.LEASE_PROVIDED);
         assertAllowed(put("a", "", 5, Option.IGNORE_VALUE));
         assertAllowed(put("a", "1", Option.IGNORE_LEASE));
     }
 
     @Test
-    void eachListOfATransactionMayHaveAllOperations() {
+    void appliesOperationLimitPerList() {
         assertAllowed(txn(List.of(), puts("a", 128), puts("b", 128)));
-        assertRefused(txn(List.of(), puts("a", 129), List.of()), V3Refusal.TOO_MANY_OPERATIONS);
-        assertRefused(txn(List.of(), List.of(), puts("a", 129)), V3Refusal.TOO_MANY_OPERATIONS);
-        assertRefused(txn(compares(129), List.of(), List.of()), V3Refusal.TOO_MANY_OPERATIONS);
+        assertRejected(txn(List.of(), puts("a", 129), List.of()), V3Rejection.TOO_MANY_OPERATIONS);
+        assertRejected(txn(List.of(), List.of(), puts("a", 129)), V3Rejection.TOO_MANY_OPERATIONS);
+        assertRejected(txn(compares(129), List.of(), List.of()), V3Rejection.TOO_MANY_OPERATIONS);
     }
 
     @Test
-    void nestedTransactionMayHaveWhatTheLongestListAboveItLeaves() {
+    void reducesNestedLimitByLongestParentList() {
         List<Compare> compares = compares(28);
         Op<?> hundred = txn(List.of(), puts("a", 100), List.of());
         Op<?> more = txn(List.of(), puts("a", 101), List.of());
 
         assertAllowed(txn(compares, List.of(hundred), List.of()));
-        assertRefused(txn(compares, List.of(more), List.of()), V3Refusal.TOO_MANY_OPERATIONS);
+        assertRejected(txn(compares, List.of(more), List.of()), V3Rejection.TOO_MANY_OPERATIONS);
     }
 
     /** Cases txn-duplicate-put, txn-put-in-deleted-range and txn-nested-duplicate. */
@@ -68,35 +68,35 @@ class RequestCheckTest {
                         txn(txn(put("a", "1")), txn(put("a", "2"))),
                         txn(txn(put("a", "1")), txn(delete(key("a")))),
                         txn(List.of(), List.of(), List.of(txn(put("a", "1"), put("a", "2"))))))
-                .allSatisfy(request -> assertRefused(request, V3Refusal.DUPLICATE_KEY));
+                .allSatisfy(request -> assertRejected(request, V3Rejection.DUPLICATE_KEY));
     }
 
     @Test
-    void listsOfWhichOneRunsMayWriteTheSameKeys() {
+    void allowsSameKeyInBothBranches() {
         assertAllowed(txn(List.of(), List.of(put("a", "1")), List.of(put("a", "2"))));
         assertAllowed(txn(put("b", "1"), txn(List.of(), List.of(put("a", "1")), List.of(delete(key("a"))))));
     }
 
     @Test
-    void putBesideADeletedRangeAndOverlappingDeletionsAreNoDuplicates() {
+    void allowsPutOutsideDeletedRangeAndOverlappingDeletes() {
         assertAllowed(txn(put("b", "1"), delete(range("a", "b"))));
         assertAllowed(txn(delete(key("a")), delete(KeyRange.of(V3StoreRun.bytes("a")))));
         assertAllowed(txn(put("b", "1"), delete(range("c", "a"))));
     }
 
     @Test
-    void whatOnlyTheStoreCanTellIsNotCheckedHere() {
+    void skipsStateDependentChecks() {
         assertAllowed(new V3Request.Compact(-5));
         assertAllowed(new V3Request.LeaseRevoke(0));
         assertAllowed(put("a", "1", 5));
     }
 
     private static void assertAllowed(V3Request<?> request) {
-        assertThat(RequestCheck.refusal(request, MAX_TXN_OPS)).isEmpty();
+        assertThat(RequestCheck.rejection(request, MAX_TXN_OPS)).isEmpty();
     }
 
-    private static void assertRefused(V3Request<?> request, V3Refusal refusal) {
-        assertThat(RequestCheck.refusal(request, MAX_TXN_OPS)).isEqualTo(Optional.of(refusal));
+    private static void assertRejected(V3Request<?> request, V3Rejection rejection) {
+        assertThat(RequestCheck.rejection(request, MAX_TXN_OPS)).isEqualTo(Optional.of(rejection));
     }
 
     private static List<Op<?>> puts(String prefix, int count) {

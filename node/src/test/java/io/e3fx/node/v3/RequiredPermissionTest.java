@@ -106,7 +106,7 @@ class RequiredPermissionTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void userNeedsTheRightsToAllThatIsAsked(Row row) {
+    void requiresPermissionForEveryAccessedKey(Row row) {
         V3StoreRun store = new V3StoreRun();
         store.done(new LeaseGrant(1, 60));
         store.done(new LeaseGrant(2, 60));
@@ -114,9 +114,9 @@ class RequiredPermissionTest {
         V3AuthRun auth = new V3AuthRun().enabled().done(addUser("u"), new AddRole("r"), new GrantRole("u", "r"));
         row.permissions().forEach(each -> auth.done(grant("r", each.type(), each.keys())));
 
-        Optional<V3Refusal> refusal = auth.auth()
-                .refusal(auth.caller("u"), row.request(), store.store().leases());
+        Optional<V3Rejection> rejection = auth.auth()
+                .rejection(auth.caller("u"), row.request(), store.store().leases());
 
-        assertThat(refusal).isEqualTo(row.may() ? Optional.empty() : Optional.of(V3Refusal.PERMISSION_DENIED));
+        assertThat(rejection).isEqualTo(row.may() ? Optional.empty() : Optional.of(V3Rejection.PERMISSION_DENIED));
     }
 }

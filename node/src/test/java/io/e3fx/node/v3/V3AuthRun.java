@@ -18,21 +18,21 @@ final class V3AuthRun {
     V3AuthRun done(V3AuthChange... commands) {
         for (V3AuthChange command : commands) {
             AuthStore.Transition transition = auth.apply(command, MEMBER);
-            assertThat(transition.refusal()).as("%s", command).isEmpty();
+            assertThat(transition.rejection()).as("%s", command).isEmpty();
             auth = transition.next();
         }
         return this;
     }
 
     /** Applies a command that must be rejected without any effect, and returns the error. */
-    V3Refusal refused(V3AuthChange command) {
-        return refused(command, MEMBER);
+    V3Rejection rejected(V3AuthChange command) {
+        return rejected(command, MEMBER);
     }
 
-    V3Refusal refused(V3AuthChange command, Caller caller) {
+    V3Rejection rejected(V3AuthChange command, Caller caller) {
         AuthStore.Transition transition = auth.apply(command, caller);
         assertThat(transition.next()).isSameAs(auth);
-        return transition.refusal().orElseThrow();
+        return transition.rejection().orElseThrow();
     }
 
     /** Creates the root user with the root role and enables auth. */

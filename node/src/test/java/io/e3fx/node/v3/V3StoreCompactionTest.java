@@ -23,16 +23,16 @@ class V3StoreCompactionTest {
     }
 
     @Test
-    void olderRevisionsAreGoneAndTheCompactedOneIsNot() {
+    void hidesOnlyRevisionsBeforeCompactedRevision() {
         assertThat(run.done(new V3Request.Compact(3))).isEqualTo(new V3Response.Done(4));
 
-        assertThat(run.refused(at(2))).isEqualTo(V3Refusal.COMPACTED);
+        assertThat(run.rejected(at(2))).isEqualTo(V3Rejection.COMPACTED);
         assertThat(run.done(at(3)).kvs()).containsExactly(kv("a", "2", 2, 3, 2));
         assertThat(run.kvs(key("a"))).containsExactly(kv("a", "3", 2, 4, 3));
     }
 
     @Test
-    void versionsGoOnAfterCompaction() {
+    void versionNumbersContinueAfterCompaction() {
         run.done(new V3Request.Compact(4));
         run.done(put("a", "4"));
 
@@ -40,28 +40,28 @@ class V3StoreCompactionTest {
     }
 
     @Test
-    void sameOrOlderRevisionIsRefused() {
+    void rejectsSameOrOlderRevision() {
         run.done(new V3Request.Compact(3));
 
-        assertThat(run.refused(new V3Request.Compact(3))).isEqualTo(V3Refusal.COMPACTED);
-        assertThat(run.refused(new V3Request.Compact(2))).isEqualTo(V3Refusal.COMPACTED);
+        assertThat(run.rejected(new V3Request.Compact(3))).isEqualTo(V3Rejection.COMPACTED);
+        assertThat(run.rejected(new V3Request.Compact(2))).isEqualTo(V3Rejection.COMPACTED);
         assertThat(run.done(new V3Request.Compact(4))).isEqualTo(new V3Response.Done(4));
     }
 
     @Test
-    void futureRevisionIsRefused() {
-        assertThat(run.refused(new V3Request.Compact(5))).isEqualTo(V3Refusal.FUTURE_REVISION);
+    void rejectsFutureRevision() {
+        assertThat(run.rejected(new V3Request.Compact(5))).isEqualTo(V3Rejection.FUTURE_REVISION);
     }
 
     @Test
-    void revisionZeroIsFineOnce() {
+    void acceptsRevisionZeroOnce() {
         run.done(new V3Request.Compact(0));
 
-        assertThat(run.refused(new V3Request.Compact(0))).isEqualTo(V3Refusal.COMPACTED);
+        assertThat(run.rejected(new V3Request.Compact(0))).isEqualTo(V3Rejection.COMPACTED);
     }
 
     @Test
-    void pairBeforeIsNotToldWhenItIsCompacted() {
+    void omitsCompactedPrevKv() {
         run.done(new V3Request.Compact(3));
 
         assertThat(run.store().events(3, KeyRange.ALL).getFirst().prevKv()).isEmpty();
@@ -73,17 +73,17 @@ class V3StoreCompactionTest {
     void transactionThatReadsACompactedRevisionWritesNothing() {
         run.done(new V3Request.Compact(3));
 
-        assertThat(run.refused(txn(put("b", "1"), at(2)))).isEqualTo(V3Refusal.COMPACTED);
+        assertThat(run.rejected(txn(put("b", "1"), at(2)))).isEqualTo(V3Rejection.COMPACTED);
     }
 
     @Test
-    void sweepingFreesWhatWasDeletedUpToTheNewestRevision() {
+    void sweepFreesKeysDeletedUpToLatestRevision() {
         run.done(delete(key("a")));
         run.done(new V3Request.Compact(5));
 
         Keyspace swept = run.store().swept(1000).keyspace();
 
-        assertThat(swept.isSweepLeft()).isFalse();
+        assertThat(swept.needsSweep()).isFalse();
         assertThat(swept.versions()).containsExactly(kv("a", "", 0, 5, 0));
     }
 

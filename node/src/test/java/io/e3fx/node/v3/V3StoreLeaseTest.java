@@ -28,7 +28,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void grantingIsNoChangeOfTheRevision() {
+    void grantDoesNotChangeRevision() {
         assertThat(run.store().revision()).isEqualTo(1);
         assertThat(run.store().leases().byId().keySet()).containsExactly(1L, 2L);
         assertThat(run.store().leases().byId().get(2L).ttlSeconds()).isEqualTo(30);
@@ -36,12 +36,12 @@ class V3StoreLeaseTest {
 
     @Test
     void leaseThatExistsIsNotGrantedAgain() {
-        assertThat(run.refused(new LeaseGrant(1, 5))).isEqualTo(V3Refusal.LEASE_EXISTS);
+        assertThat(run.rejected(new LeaseGrant(1, 5))).isEqualTo(V3Rejection.LEASE_EXISTS);
     }
 
     @Test
-    void longestTimeIsNineBillionSeconds() {
-        assertThat(run.refused(new LeaseGrant(3, 9_000_000_001L))).isEqualTo(V3Refusal.LEASE_TTL_TOO_LARGE);
+    void maxTtlIsNineBillionSeconds() {
+        assertThat(run.rejected(new LeaseGrant(3, 9_000_000_001L))).isEqualTo(V3Rejection.LEASE_TTL_TOO_LARGE);
         run.done(new LeaseGrant(3, 9_000_000_000L));
     }
 
@@ -68,19 +68,19 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void revokingALeaseWithoutKeysIsNoChangeOfTheRevision() {
+    void revokingEmptyLeaseDoesNotChangeRevision() {
         assertThat(run.done(new LeaseRevoke(1))).isEqualTo(new V3Response.Done(1));
     }
 
     @Test
-    void unknownLeaseIsRefused() {
-        assertThat(run.refused(new LeaseRevoke(3))).isEqualTo(V3Refusal.LEASE_NOT_FOUND);
-        assertThat(run.refused(new LeaseRevoke(0))).isEqualTo(V3Refusal.LEASE_NOT_FOUND);
-        assertThat(run.refused(put("a", "1", 3))).isEqualTo(V3Refusal.LEASE_NOT_FOUND);
+    void rejectsUnknownLease() {
+        assertThat(run.rejected(new LeaseRevoke(3))).isEqualTo(V3Rejection.LEASE_NOT_FOUND);
+        assertThat(run.rejected(new LeaseRevoke(0))).isEqualTo(V3Rejection.LEASE_NOT_FOUND);
+        assertThat(run.rejected(put("a", "1", 3))).isEqualTo(V3Rejection.LEASE_NOT_FOUND);
     }
 
     @Test
-    void putMovesTheKeyToItsLeaseOrOffAny() {
+    void putAttachesOrDetachesKey() {
         run.done(put("a", "1", 1));
         assertThat(keysOf(1)).containsExactly(bytes("a"));
 
@@ -103,7 +103,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void deletedKeyIsOffItsLease() {
+    void deleteDetachesKeyFromLease() {
         run.done(put("a", "1", 1));
         run.done(put("b", "1", 1));
         run.done(delete(key("a")));
@@ -112,7 +112,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void leasesWhoseTimeIsOverAreRevokedEachInARevisionOfItsOwn() {
+    void revokesEachExpiredLeaseInOwnRevision() {
         run.done(put("a", "1", 1));
         run.done(put("b", "1", 2));
         run.done(put("c", "1", 1));
@@ -124,7 +124,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void leaseThatWasGrantedAgainMeanwhileStays() {
+    void expirySkipsRegrantedLease() {
         V3Leases.Run over = time(1);
         run.done(new LeaseRevoke(1));
         run.done(new LeaseExpire(List.of(over)));
@@ -135,7 +135,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void whatWasOverBeforeANewLeaderBeganIsNotAnyMore() {
+    void restartInvalidatesEarlierExpiry() {
         V3Leases.Run over = time(1);
         run.done(new LeaseRestart());
         run.done(new LeaseExpire(List.of(over)));

@@ -62,7 +62,7 @@ class V3StoreModelTest {
     /** No history remains after a full compaction and sweep. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void compactedAndSweptStoreHoldsWhatIsThereNow(long seed) {
+    void compactedAndSweptStoreHoldsOnlyLiveKeys(long seed) {
         Random random = new Random(seed);
         RandomRequests requests = new RandomRequests(random);
         V3Store store = V3Store.EMPTY;

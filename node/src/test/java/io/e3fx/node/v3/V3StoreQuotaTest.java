@@ -21,7 +21,7 @@ class V3StoreQuotaTest {
     private final V3StoreRun run = new V3StoreRun();
 
     @Test
-    void eachVersionTakesItsKeyItsValueAndAConstant() {
+    void countsKeyValueAndOverheadPerVersion() {
         assertThat(run.store().bytes()).isZero();
         run.done(put("ab", "xyz"));
         run.done(put("ab", ""));
@@ -31,7 +31,7 @@ class V3StoreQuotaTest {
     }
 
     @Test
-    void leasesAndKeysOnThemAreCounted() {
+    void countsLeasesAndAttachedKeys() {
         run.done(new V3Request.LeaseGrant(7, 60));
         run.done(put("a", "x", 7));
 
@@ -39,7 +39,7 @@ class V3StoreQuotaTest {
     }
 
     @Test
-    void whatCompactionForgetsIsFreeOnceItIsSwept() {
+    void sweepFreesCompactedBytes() {
         run.done(put("a", "1"));
         run.done(put("a", "22"));
         run.done(put("b", "3"));
@@ -49,29 +49,29 @@ class V3StoreQuotaTest {
 
         V3Store swept = run.store().swept(100);
 
-        assertThat(swept.keyspace().isSweepLeft()).isFalse();
+        assertThat(swept.keyspace().needsSweep()).isFalse();
         assertThat(swept.bytes()).isEqualTo(2 * VERSION + 3 + 1);
     }
 
     @Test
-    void fullStoreTakesWhatDoesNotGrowAlone() {
+    void fullStoreAcceptsOnlyNonGrowingRequests() {
         run.done(put("a", "1"));
         run.done(new V3Request.Arm(FULL));
 
-        assertThat(run.refused(put("a", ""))).isEqualTo(V3Refusal.NO_SPACE);
-        assertThat(run.refused(new V3Request.LeaseGrant(7, 60))).isEqualTo(V3Refusal.NO_SPACE);
-        assertThat(run.refused(txn(List.of(), List.of(), List.of(txn(put("a", ""))))))
-                .isEqualTo(V3Refusal.NO_SPACE);
+        assertThat(run.rejected(put("a", ""))).isEqualTo(V3Rejection.NO_SPACE);
+        assertThat(run.rejected(new V3Request.LeaseGrant(7, 60))).isEqualTo(V3Rejection.NO_SPACE);
+        assertThat(run.rejected(txn(List.of(), List.of(), List.of(txn(put("a", ""))))))
+                .isEqualTo(V3Rejection.NO_SPACE);
         assertThat(run.done(txn(range(key("a")), delete(key("a")))).succeeded()).isTrue();
         assertThat(run.done(new V3Request.Compact(3))).isEqualTo(new V3Response.Done(3));
     }
 
     @Test
-    void corruptStoreTakesNoChange() {
+    void corruptStoreRejectsAllChanges() {
         run.done(new V3Request.Arm(new Alarm(5, Kind.CORRUPT)));
 
-        assertThat(run.refused(delete(key("a")))).isEqualTo(V3Refusal.CORRUPT);
-        assertThat(run.refused(new V3Request.Compact(1))).isEqualTo(V3Refusal.CORRUPT);
+        assertThat(run.rejected(delete(key("a")))).isEqualTo(V3Rejection.CORRUPT);
+        assertThat(run.rejected(new V3Request.Compact(1))).isEqualTo(V3Rejection.CORRUPT);
     }
 
     @Test
@@ -82,7 +82,7 @@ class V3StoreQuotaTest {
 
         assertThat(run.done(new V3Request.Disarm(5, Kind.CORRUPT)).alarms()).isEmpty();
         assertThat(run.done(new V3Request.Disarm(5, Kind.NOSPACE)).alarms()).containsExactly(FULL);
-        assertThat(run.refused(put("a", ""))).isEqualTo(V3Refusal.NO_SPACE);
+        assertThat(run.rejected(put("a", ""))).isEqualTo(V3Rejection.NO_SPACE);
         assertThat(run.done(new V3Request.Disarm(0, Kind.NOSPACE)).alarms()).containsExactly(other);
         run.done(put("a", ""));
     }

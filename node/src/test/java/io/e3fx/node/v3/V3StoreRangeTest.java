@@ -35,35 +35,35 @@ class V3StoreRangeTest {
     }
 
     @Test
-    void rangeHasItsPairsInTheOrderOfKeysAndTheirCount() {
+    void returnsSortedKeyValuesAndCount() {
         assertThat(run.done(range(range("a", "c")))).isEqualTo(new V3Response.Range(7, List.of(A, B), false, 2));
     }
 
     @Test
-    void missingKeyIsAnEmptyAnswer() {
+    void missingKeyReturnsEmptyResult() {
         assertThat(run.done(range(key("x")))).isEqualTo(new V3Response.Range(7, List.of(), false, 0));
     }
 
     @ParameterizedTest
     @CsvSource({"b,a", "b,b"})
-    void rangeEndAtOrBelowTheKeyIsAnEmptyAnswer(String key, String rangeEnd) {
+    void invertedRangeReturnsEmptyResult(String key, String rangeEnd) {
         assertThat(run.done(range(range(key, rangeEnd))).count()).isZero();
     }
 
     @Test
-    void limitCutsTheListAndNotTheCount() {
+    void limitTruncatesResultsButNotCount() {
         assertThat(run.done(limited(2))).isEqualTo(new V3Response.Range(7, List.of(A, B), true, 3));
     }
 
     @ParameterizedTest
     @ValueSource(longs = {3, 4, 0, -1, Long.MAX_VALUE})
-    void limitThatIsLargeEnoughOrNoneLeavesNothingOut(long limit) {
+    void largeOrAbsentLimitReturnsEverything(long limit) {
         assertThat(run.done(limited(limit))).isEqualTo(new V3Response.Range(7, List.of(A, B, C), false, 3));
     }
 
     @ParameterizedTest
     @CsvSource({"KEY,abc", "VERSION,cab", "CREATE,abc", "MOD,cba", "VALUE,cab"})
-    void pairsAreSortedByAnyTargetBothWays(Target target, String expected) {
+    void sortsByEveryTargetInBothDirections(Target target, String expected) {
         assertThat(keys(sorted(target, Order.ASCEND, 0))).isEqualTo(expected);
         assertThat(keys(sorted(target, Order.DESCEND, 0)))
                 .isEqualTo(new StringBuilder(expected).reverse().toString());
@@ -77,7 +77,7 @@ class V3StoreRangeTest {
 
     /** Cases range-sort-target-alone and range-sort-target-alone-limit. */
     @Test
-    void withoutAnOrderOnlyWhatTheLimitLetsThroughAndOneMoreIsSorted() {
+    void sortsOnlyLimitPlusOneKeysWithoutSortOrder() {
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 0))).isEqualTo("cab");
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 1))).isEqualTo("a");
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 2))).isEqualTo("ca");
@@ -93,7 +93,7 @@ class V3StoreRangeTest {
     }
 
     @Test
-    void filtersKeepTheirBoundsAndLeaveTheCount() {
+    void filtersAreInclusiveAndDoNotAffectCount() {
         assertThat(run.done(filtered(new RevisionFilter(6, 0, 0, 0), 0)))
                 .isEqualTo(new V3Response.Range(7, List.of(A, B), false, 3));
         assertThat(keys(filtered(new RevisionFilter(0, 6, 0, 0), 0))).isEqualTo("bc");
@@ -103,26 +103,26 @@ class V3StoreRangeTest {
     }
 
     @Test
-    void limitCountsWhatTheFiltersHaveLeft() {
+    void appliesLimitAfterFilters() {
         assertThat(run.done(filtered(new RevisionFilter(0, 6, 0, 0), 1)))
                 .isEqualTo(new V3Response.Range(7, List.of(B), true, 3));
         assertThat(run.done(filtered(new RevisionFilter(0, 6, 0, 0), 2)).more()).isFalse();
     }
 
     @Test
-    void keysOnlyLeavesTheValuesOut() {
+    void keysOnlyOmitsValues() {
         assertThat(run.done(range(key("a"), Option.KEYS_ONLY)).kvs()).containsExactly(kv("a", "", 2, 7, 2));
     }
 
     @Test
-    void countOnlyIsTheCountAlone() {
+    void countOnlyReturnsOnlyCount() {
         V3Request.Range limited = range(KeyRange.ALL, 0, 1, Sort.NONE, Option.COUNT_ONLY);
 
         assertThat(run.done(limited)).isEqualTo(new V3Response.Range(7, List.of(), false, 3));
     }
 
     @Test
-    void pastIsReadUnderTheCurrentHeader() {
+    void historicalReadReportsCurrentRevision() {
         assertThat(run.done(at(3)))
                 .isEqualTo(new V3Response.Range(7, List.of(kv("a", "0", 2, 2, 1), kv("b", "0", 3, 3, 1)), false, 2));
     }
@@ -134,9 +134,9 @@ class V3StoreRangeTest {
     }
 
     @Test
-    void futureRevisionIsRefused() {
-        assertThat(run.refused(at(8))).isEqualTo(V3Refusal.FUTURE_REVISION);
-        assertThat(run.store().range(at(8))).isEqualTo(new V3Outcome.Refused<>(V3Refusal.FUTURE_REVISION));
+    void rejectsFutureRevision() {
+        assertThat(run.rejected(at(8))).isEqualTo(V3Rejection.FUTURE_REVISION);
+        assertThat(run.store().range(at(8))).isEqualTo(new V3Outcome.Rejected<>(V3Rejection.FUTURE_REVISION));
     }
 
     private String keys(V3Request.Range request) {

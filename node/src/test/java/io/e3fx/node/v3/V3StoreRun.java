@@ -18,14 +18,14 @@ final class V3StoreRun {
     <R extends V3Response> R done(V3Request<R> request) {
         V3Store.Transition<R> transition = store.apply(request);
         store = transition.next();
-        return ((V3Outcome.Answered<R>) transition.outcome()).response();
+        return ((V3Outcome.Succeeded<R>) transition.outcome()).response();
     }
 
     /** Applies a request that must be rejected without any effect, and returns the error. */
-    V3Refusal refused(V3Request<?> request) {
+    V3Rejection rejected(V3Request<?> request) {
         V3Store.Transition<?> transition = store.apply(request);
         assertThat(transition.next()).isSameAs(store);
-        return ((V3Outcome.Refused<?>) transition.outcome()).refusal();
+        return ((V3Outcome.Rejected<?>) transition.outcome()).rejection();
     }
 
     /** Returns the current key-values in a range. */

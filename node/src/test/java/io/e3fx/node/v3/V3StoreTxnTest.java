@@ -24,12 +24,12 @@ class V3StoreTxnTest {
     private final V3StoreRun run = new V3StoreRun();
 
     @Test
-    void emptyTransactionSucceedsAndIsNoChange() {
+    void emptyTransactionSucceedsWithoutNewRevision() {
         assertThat(run.done(txn())).isEqualTo(new V3Response.Txn(1, true, List.of()));
     }
 
     @Test
-    void oneOfTheTwoListsIsCarriedOut() {
+    void executesExactlyOneBranch() {
         run.done(put("a", "1"));
         Compare is1 = equal("a", new Compare.Value(bytes("1")));
         V3Request.Txn txn = txn(List.of(is1), List.of(put("a", "2")), List.of(put("a", "else")));
@@ -40,7 +40,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void allThatChangesGetsOneRevisionAndIsToldTogether() {
+    void allChangesShareOneRevision() {
         run.done(put("a", "1"));
         run.done(txn(put("c", "1"), delete(key("a")), put("b", "1")));
 
@@ -54,7 +54,7 @@ class V3StoreTxnTest {
 
     /** Case txn-put-then-range. */
     @Test
-    void readsSeeTheWritesBeforeThemAndTheRevisionOfTheirMoment() {
+    void readsSeeEarlierWritesAndTheirRevision() {
         run.done(put("a", "0"));
 
         V3Response.Txn txn =
@@ -90,33 +90,33 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void oneRefusedOperationStopsAll() {
+    void rejectedOperationAbortsTransaction() {
         run.done(put("a", "1"));
 
-        assertThat(run.refused(txn(put("b", "1"), put("c", "", Option.IGNORE_VALUE))))
-                .isEqualTo(V3Refusal.KEY_NOT_FOUND);
-        assertThat(run.refused(txn(put("b", "1"), put("c", "1", 5)))).isEqualTo(V3Refusal.LEASE_NOT_FOUND);
-        assertThat(run.refused(txn(put("b", "1"), txn(range(key("a"), 9, 0, Sort.NONE)))))
-                .isEqualTo(V3Refusal.FUTURE_REVISION);
+        assertThat(run.rejected(txn(put("b", "1"), put("c", "", Option.IGNORE_VALUE))))
+                .isEqualTo(V3Rejection.KEY_NOT_FOUND);
+        assertThat(run.rejected(txn(put("b", "1"), put("c", "1", 5)))).isEqualTo(V3Rejection.LEASE_NOT_FOUND);
+        assertThat(run.rejected(txn(put("b", "1"), txn(range(key("a"), 9, 0, Sort.NONE)))))
+                .isEqualTo(V3Rejection.FUTURE_REVISION);
     }
 
     /** Case txn-range-own-revision. */
     @Test
-    void revisionThatTheTransactionIsAboutToMakeCannotBeRead() {
-        assertThat(run.refused(txn(put("a", "1"), range(key("a"), 2, 0, Sort.NONE))))
-                .isEqualTo(V3Refusal.FUTURE_REVISION);
+    void cannotReadOwnPendingRevision() {
+        assertThat(run.rejected(txn(put("a", "1"), range(key("a"), 2, 0, Sort.NONE))))
+                .isEqualTo(V3Rejection.FUTURE_REVISION);
     }
 
     @Test
-    void listThatIsNotCarriedOutIsNotChecked() {
+    void doesNotValidateSkippedBranch() {
         V3Request.Txn txn = txn(List.of(NEVER), List.of(put("a", "1", 5)), List.of(put("a", "1")));
 
         assertThat(run.done(txn).succeeded()).isFalse();
     }
 
     @Test
-    void keyThatWouldChangeTwiceIsRefusedEvenWhenNobodyLookedAtTheDoor() {
-        assertThat(run.refused(txn(put("a", "1"), put("a", "2")))).isEqualTo(V3Refusal.DUPLICATE_KEY);
+    void rejectsDuplicateKeyEvenWithoutRequestCheck() {
+        assertThat(run.rejected(txn(put("a", "1"), put("a", "2")))).isEqualTo(V3Rejection.DUPLICATE_KEY);
     }
 
     @Test
@@ -131,7 +131,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void everyTargetIsComparedWithTheCurrentPair() {
+    void comparesEveryTargetWithCurrentVersion() {
         run.done(new V3Request.LeaseGrant(7, 60));
         run.done(put("b", "x"));
         run.done(put("a", "m"));
@@ -165,7 +165,7 @@ class V3StoreTxnTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothingHoldsForTheValueOfAMissingKey(Result result) {
+    void valueComparisonsFailForMissingKey(Result result) {
         assertThat(holds("a", result, value("x"))).isFalse();
         assertThat(holds("a", result, value(""))).isFalse();
     }

@@ -30,14 +30,14 @@ class V3StoreWriteTest {
     }
 
     @Test
-    void pairBeforeComesWhenAskedForAndThere() {
+    void returnsPrevKvIfRequestedAndPresent() {
         assertThat(run.done(put("a", "1", Option.PREV_KV)).prevKv()).isEmpty();
         assertThat(run.done(put("a", "2")).prevKv()).isEmpty();
         assertThat(run.done(put("a", "3", Option.PREV_KV)).prevKv()).contains(kv("a", "2", 2, 3, 2));
     }
 
     @Test
-    void deletedKeyStartsAnewWithVersionOne() {
+    void recreatedKeyStartsAtVersionOne() {
         run.done(put("a", "1"));
         run.done(put("a", "2"));
         run.done(delete(key("a")));
@@ -56,12 +56,12 @@ class V3StoreWriteTest {
 
     @Test
     void ignoreValueAndIgnoreLeaseNeedTheKey() {
-        assertThat(run.refused(put("a", "", Option.IGNORE_VALUE))).isEqualTo(V3Refusal.KEY_NOT_FOUND);
-        assertThat(run.refused(put("a", "1", Option.IGNORE_LEASE))).isEqualTo(V3Refusal.KEY_NOT_FOUND);
+        assertThat(run.rejected(put("a", "", Option.IGNORE_VALUE))).isEqualTo(V3Rejection.KEY_NOT_FOUND);
+        assertThat(run.rejected(put("a", "1", Option.IGNORE_LEASE))).isEqualTo(V3Rejection.KEY_NOT_FOUND);
     }
 
     @Test
-    void rangeGoesInOneRevisionAndInTheOrderOfKeys() {
+    void deletesRangeInOneRevisionInKeyOrder() {
         run.done(put("b", "1"));
         run.done(put("a", "2"));
         run.done(put("c", "3"));
@@ -78,14 +78,14 @@ class V3StoreWriteTest {
     }
 
     @Test
-    void deletedPairsComeOnlyWhenAskedFor() {
+    void returnsDeletedKeysOnlyIfRequested() {
         run.done(put("a", "1"));
 
         assertThat(run.done(delete(key("a")))).isEqualTo(new V3Response.DeleteRange(3, 1, List.of()));
     }
 
     @Test
-    void deletingNothingIsNoChange() {
+    void emptyDeleteDoesNotChangeRevision() {
         run.done(put("b", "1"));
 
         assertThat(run.done(delete(range("a", "b"), Option.PREV_KV)))

@@ -26,8 +26,8 @@ public sealed interface AccountChange {
     record RemoveRole(String name) implements AccountChange {}
 
     /** Sets a role's permission for the given keys. */
-    record Allow(String role, Permission permission) implements AccountChange {}
+    record GrantPermission(String role, Permission permission) implements AccountChange {}
 
     /** Revokes a role's permission for exactly the given keys. */
-    record Forbid(String role, Permission permission) implements AccountChange {}
+    record RevokePermission(String role, Permission permission) implements AccountChange {}
 }

@@ -6,11 +6,11 @@ import java.util.Optional;
 /**
  * The users and roles that are visible to the current user. Immutable.
  *
- * @param isOn whether authentication is enabled; if not, access is unrestricted
+ * @param isEnabled whether authentication is enabled; if not, access is unrestricted
  * @param users sorted by name
  * @param roles sorted by name
  */
-public record Accounts(boolean isOn, Scope scope, List<User> users, List<Role> roles) {
+public record Accounts(boolean isEnabled, Scope scope, List<User> users, List<Role> roles) {
 
     /** The accounts that the current user may see. */
     public enum Scope {

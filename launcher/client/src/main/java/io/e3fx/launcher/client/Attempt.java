@@ -41,14 +41,14 @@ public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt 
         return switch (failure) {
             case ServerFaultException fault -> fault.lacksQuorum() ? Kind.NO_QUORUM : Kind.FAULT;
             case OtherClusterException _ -> Kind.OTHER_CLUSTER;
-            case NoAnswerException _ -> Kind.TIMED_OUT;
+            case NoResponseException _ -> Kind.TIMED_OUT;
             case NotSentException e ->
                 switch (e.getCause()) {
                     case HttpConnectTimeoutException _ -> Kind.TIMED_OUT;
                     case SSLException _ -> Kind.NOT_TRUSTED;
                     case ServerFaultException fault -> kind(fault);
                     case OtherClusterException other -> kind(other);
-                    case NoAnswerException silent -> kind(silent);
+                    case NoResponseException silent -> kind(silent);
                     case null, default -> Kind.NOT_CONNECTED;
                 };
             default -> Kind.BROKEN;

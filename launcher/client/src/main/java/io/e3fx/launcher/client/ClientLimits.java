@@ -6,7 +6,7 @@ import java.time.Duration;
  * The timeouts and size limits of a client. Immutable.
  *
  * @param connectTimeout applies to each connection attempt
- * @param answerTimeout the wait for response headers. With etcd's defaults, a cluster without quorum returns an error
+ * @param responseTimeout the wait for response headers. With etcd's defaults, a cluster without quorum returns an error
  *     after 7 s, which a shorter timeout would hide
  * @param idleTimeout the longest pause within a body; a watch may be idle for as long as its server responds to pings
  * @param maxReplyBytes a longer body is treated as a failed response
@@ -16,7 +16,7 @@ import java.time.Duration;
  */
 public record ClientLimits(
         Duration connectTimeout,
-        Duration answerTimeout,
+        Duration responseTimeout,
         Duration idleTimeout,
         long maxReplyBytes,
         int maxEventBytes,
@@ -26,7 +26,7 @@ public record ClientLimits(
         if (connectTimeout.isNegative() || connectTimeout.isZero()) {
             throw new IllegalArgumentException("connectTimeout must be positive");
         }
-        if (answerTimeout.isNegative() || answerTimeout.isZero()) {
+        if (responseTimeout.isNegative() || responseTimeout.isZero()) {
             throw new IllegalArgumentException("answerTimeout must be positive");
         }
         if (idleTimeout.isNegative() || idleTimeout.isZero()) {
@@ -46,7 +46,7 @@ public record ClientLimits(
                 Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30), 1L << 30, 128 << 20, 4000);
     }
 
-    public ClientLimits withTimeouts(Duration connect, Duration answer) {
-        return new ClientLimits(connect, answer, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
+    public ClientLimits withTimeouts(Duration connect, Duration response) {
+        return new ClientLimits(connect, response, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
     }
 }

@@ -36,7 +36,7 @@ public interface ClusterClient extends AutoCloseable {
      * Watches a directory recursively. The caller closes the stream.
      *
      * @param since the first index to report; 0 for only future changes
-     * @throws RefusedException with {@link Reason#COMPACTED}, here or from the stream, if that index is no
+     * @throws RejectedException with {@link Reason#COMPACTED}, here or from the stream, if that index is no
      *     longer in the history
      */
     WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException;

@@ -23,7 +23,7 @@ public final class ClusterIdentity {
      * How long a member stays verified after a response. Too short for another server to take over the port, but long
      * enough that consecutive writes need no extra check.
      */
-    static final Duration VOUCHED = Duration.ofMillis(100);
+    static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
 
     /** A member reported a lower index than the cluster had reported before. */
     public record Rollback(long fromIndex, long toIndex) {}
@@ -31,7 +31,7 @@ public final class ClusterIdentity {
     private final String directory;
     private final Scheduler clock;
     private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
-    private final Map<Endpoint, Long> vouchedNanos = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Long> verifiedNanos = new ConcurrentHashMap<>();
     private Optional<String> id = Optional.empty();
     private long newestIndex;
     private boolean isRetired;
@@ -75,43 +75,43 @@ public final class ClusterIdentity {
     public synchronized Optional<Rollback> retireIfRolledBack() {
         if (!rollbacks.isEmpty()) {
             isRetired = true;
-            vouchedNanos.clear();
+            verifiedNanos.clear();
         }
         return rollbacks.values().stream().findFirst();
     }
 
     /** Whether a write may be sent to this member. */
-    public boolean vouchesFor(Endpoint member) {
-        Long since = vouchedNanos.get(member);
+    public boolean isVerified(Endpoint member) {
+        Long since = verifiedNanos.get(member);
         return since != null && isRecent(since);
     }
 
     /** Records that the member has confirmed a quorum. */
     public void confirmed(Endpoint member) {
-        vouchedNanos.put(member, clock.nanoTime());
+        verifiedNanos.put(member, clock.nanoTime());
     }
 
     /** Records that an endpoint did not respond, so it must be verified again before the next write. */
     public void lost(Endpoint member) {
-        vouchedNanos.remove(member);
+        verifiedNanos.remove(member);
     }
 
     /**
      * Checks and records a member's response.
      *
-     * @param told the cluster ID in the response, if any
+     * @param reportedId the cluster ID in the response, if any
      * @param index the index in the response, if any
-     * @param leastIndex the minimum acceptable index; 0 if the response may be stale
+     * @param minIndex the minimum acceptable index; 0 if the response may be stale
      * @throws OtherClusterException if the member belongs to another cluster or has been rolled back
      */
-    public synchronized void answered(Endpoint member, Optional<String> told, OptionalLong index, long leastIndex)
+    public synchronized void recordResponse(Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
             throws OtherClusterException {
-        if (told.isPresent() && id.isPresent() && !told.equals(id)) {
-            throw new OtherClusterException("cluster ID mismatch: got " + told.get() + ", expected " + id.get());
+        if (reportedId.isPresent() && id.isPresent() && !reportedId.equals(id)) {
+            throw new OtherClusterException("cluster ID mismatch: got " + reportedId.get() + ", expected " + id.get());
         }
-        if (index.isPresent() && index.getAsLong() < leastIndex) {
-            rollbacks.putIfAbsent(member, new Rollback(leastIndex, index.getAsLong()));
-            vouchedNanos.remove(member);
+        if (index.isPresent() && index.getAsLong() < minIndex) {
+            rollbacks.putIfAbsent(member, new Rollback(minIndex, index.getAsLong()));
+            verifiedNanos.remove(member);
         }
         if (isRetired || rollbacks.containsKey(member)) {
             Rollback rollback =
@@ -119,12 +119,12 @@ public final class ClusterIdentity {
             throw new OtherClusterException(
                     "the cluster was rolled back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
         }
-        id = id.or(() -> told);
+        id = id.or(() -> reportedId);
         newestIndex = Math.max(newestIndex, index.orElse(0));
-        vouchedNanos.computeIfPresent(member, (_, since) -> isRecent(since) ? clock.nanoTime() : since);
+        verifiedNanos.computeIfPresent(member, (_, since) -> isRecent(since) ? clock.nanoTime() : since);
     }
 
     private boolean isRecent(long sinceNanos) {
-        return clock.nanoTime() - sinceNanos < VOUCHED.toNanos();
+        return clock.nanoTime() - sinceNanos < VERIFICATION_TTL.toNanos();
     }
 }

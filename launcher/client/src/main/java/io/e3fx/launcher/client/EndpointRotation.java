@@ -15,14 +15,14 @@ public final class EndpointRotation {
 
     /** A request that can be sent to any endpoint. */
     @FunctionalInterface
-    public interface Question<T> {
+    public interface Call<T> {
         /**
          * Sends the request to one endpoint.
          *
          * @throws NotSentException if the request definitely did not reach the endpoint
          * @throws IOException if another endpoint might succeed
          */
-        T ask(Endpoint endpoint) throws IOException, EtcdException, InterruptedException;
+        T execute(Endpoint endpoint) throws IOException, EtcdException, InterruptedException;
     }
 
     private final WriteRule writing;
@@ -61,11 +61,11 @@ public final class EndpointRotation {
      * Tries each endpoint until one responds.
      *
      * @param isRead whether the request may be retried even if it might have been executed
-     * @throws RefusedException with {@link Reason#READ_ONLY}, without sending, for a write on a read-only connection
+     * @throws RejectedException with {@link Reason#READ_ONLY}, without sending, for a write on a read-only connection
      */
-    public <T> T ask(boolean isRead, Question<T> question) throws EtcdException, InterruptedException {
+    public <T> T execute(boolean isRead, Call<T> request) throws EtcdException, InterruptedException {
         if (!isRead && !writing.allowsWrites()) {
-            throw new RefusedException(EtcdError.READ_ONLY, endpoints.getFirst());
+            throw new RejectedException(EtcdError.READ_ONLY, endpoints.getFirst());
         }
         List<Attempt> attempts = new ArrayList<>();
         Exception last = null;
@@ -74,9 +74,9 @@ public final class EndpointRotation {
         for (int i = 0; i < known.size(); i++) {
             Endpoint endpoint = known.get((first + i) % known.size());
             try {
-                T answer = question.ask(endpoint);
+                T response = request.execute(endpoint);
                 preferred = endpoint;
-                return answer;
+                return response;
             } catch (NotSentException e) {
                 last = e;
                 attempts.add(Attempt.of(endpoint, e));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * that keeps failing does not count as a change.
  */
 public abstract sealed class EtcdException extends Exception
-        permits RefusedException,
+        permits RejectedException,
                 UnavailableException,
                 OutcomeUnknownException,
                 UnexpectedReplyException,
@@ -71,19 +71,19 @@ public abstract sealed class EtcdException extends Exception
 
     /** Whether the cluster requires a user, or has rejected the password. */
     public final boolean needsLogin() {
-        return this instanceof RefusedException rejected && rejected.error().needsLogin();
+        return this instanceof RejectedException rejected && rejected.error().needsLogin();
     }
 
     /** Whether the password may be missing or wrong. An HTTP 401 with an error code also stands for a missing permission. */
     public final boolean mayNeedLogin() {
         return needsLogin()
                 || (is(Reason.PERMISSION_DENIED)
-                        && this instanceof RefusedException rejected
+                        && this instanceof RejectedException rejected
                         && rejected.error().errorCode().isPresent());
     }
 
     /** Whether the same request may soon succeed. */
-    public final boolean mayPass() {
+    public final boolean isTransient() {
         return is(Reason.UNREACHABLE) || is(Reason.NO_QUORUM);
     }
 

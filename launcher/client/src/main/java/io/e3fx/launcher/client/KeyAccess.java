@@ -44,7 +44,7 @@ public interface KeyAccess {
     Optional<Revisions> revisions();
 
     /** The same keys for a task: each request is retried for up to a minute, or until the task is cancelled. */
-    KeyAccess persistent(BooleanSupplier isCancelled);
+    KeyAccess withRetries(BooleanSupplier isCancelled);
 
     /** Replaces the value if the key still has this mod revision. */
     default WriteOutcome save(Key key, Bytes value, Ttl ttl, long modRevision) {

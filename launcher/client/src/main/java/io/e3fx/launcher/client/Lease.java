@@ -12,12 +12,12 @@ import java.util.Optional;
  * @param granted the full TTL, which restarts with each renewal
  * @param expiration the expected expiry by the local clock; only the cluster expires a lease
  * @param keyCount the number of attached keys
- * @param keys the first {@link #MOST_KEYS} attached keys, in order
+ * @param keys the first {@link #MAX_KEYS} attached keys, in order
  */
 public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<Key> keys) {
 
     /** The maximum number of attached keys that are listed. */
-    public static final int MOST_KEYS = 1000;
+    public static final int MAX_KEYS = 1000;
 
     public Lease {
         keys = List.copyOf(keys);

@@ -18,7 +18,7 @@ public interface LeaseAccess {
     /**
      * Reads a lease; absent when there is none.
      *
-     * @throws RefusedException with {@link Reason#PERMISSION_DENIED} when the user may not read all of its keys
+     * @throws RejectedException with {@link Reason#PERMISSION_DENIED} when the user may not read all of its keys
      */
     Optional<Lease> read(long id) throws EtcdException, InterruptedException;
 

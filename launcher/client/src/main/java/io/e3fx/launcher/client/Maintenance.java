@@ -46,14 +46,14 @@ public interface Maintenance {
 
     /** Receives a snapshot in chunks. */
     @FunctionalInterface
-    interface Parts {
+    interface ChunkSink {
         /**
          * Receives the next chunk.
          *
          * @param remainingBytes the number of bytes still to come, excluding a short trailer
          * @return whether to continue
          */
-        boolean take(byte[] part, long remainingBytes) throws IOException;
+        boolean accept(byte[] part, long remainingBytes) throws IOException;
     }
 
     Status status(Endpoint member) throws EtcdException, InterruptedException;
@@ -67,7 +67,7 @@ public interface Maintenance {
     /**
      * Discards superseded versions and deleted keys before the given revision, which itself stays readable.
      *
-     * @throws RefusedException with {@link Reason#COMPACTED} if the revision is already compacted
+     * @throws RejectedException with {@link Reason#COMPACTED} if the revision is already compacted
      */
     void compact(long index) throws EtcdException, InterruptedException;
 
@@ -102,5 +102,5 @@ public interface Maintenance {
      * @throws IOException if {@code parts} throws it
      * @throws UnexpectedReplyException with status 501 if the member does not support snapshots
      */
-    void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException, InterruptedException;
+    void snapshot(Endpoint member, ChunkSink parts) throws EtcdException, IOException, InterruptedException;
 }

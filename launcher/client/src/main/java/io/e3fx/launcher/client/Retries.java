@@ -84,7 +84,7 @@ public final class Retries {
             try {
                 response = write.call();
             } catch (UnavailableException unsent) {
-                if ((unknown != null || awaitsCluster) && mayPass(unsent) && backoff.pause()) {
+                if ((unknown != null || awaitsCluster) && isTransient(unsent) && backoff.pause()) {
                     continue;
                 }
                 throw unknown != null ? unknown : unsent;
@@ -95,7 +95,7 @@ public final class Retries {
                     continue;
                 }
                 return applied.orElseThrow(() -> lost);
-            } catch (RefusedException rejected) {
+            } catch (RejectedException rejected) {
                 if (rejected.is(Reason.NO_SPACE)) {
                     unknown = new OutcomeUnknownException(rejected.endpoint().orElseThrow(), rejected.error());
                 }
@@ -125,14 +125,14 @@ public final class Retries {
             try {
                 return request.call();
             } catch (UnavailableException | OutcomeUnknownException failure) {
-                if (!mayPass(failure) || !backoff.pause()) {
+                if (!isTransient(failure) || !backoff.pause()) {
                     throw failure;
                 }
             }
         }
     }
 
-    private static boolean mayPass(EtcdException failure) {
+    private static boolean isTransient(EtcdException failure) {
         return !(failure instanceof UnavailableException unavailable)
                 || !unavailable.attempts().stream().allMatch(attempt -> attempt.kind() == Attempt.Kind.OTHER_CLUSTER);
     }

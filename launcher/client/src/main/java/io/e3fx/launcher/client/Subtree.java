@@ -51,7 +51,7 @@ public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean om
      * Reads the subtree at a path. Blocks.
      *
      * @param progress receives the number of entries so far, after each page
-     * @throws RefusedException with {@code NOT_FOUND} if nothing is at or below a path other than the root
+     * @throws RejectedException with {@code NOT_FOUND} if nothing is at or below a path other than the root
      * @throws TooLargeException as soon as the bounds are exceeded, even in the middle of a response
      */
     public static Subtree read(KeyAccess keys, Key path, Bounds bounds, IntConsumer progress)

@@ -7,7 +7,7 @@ import java.util.Optional;
 public sealed interface Ttl {
 
     /** No expiry. Removes any existing TTL. */
-    Ttl NONE = new Forever();
+    Ttl NONE = new NoExpiry();
 
     /** Returns a TTL, rounded up to seconds, that starts when a member accepts the request. */
     static Ttl of(Duration duration) {
@@ -18,7 +18,7 @@ public sealed interface Ttl {
     /** Returns the explicit TTL to send to an API that cannot preserve the current one; absent if there is none. */
     Optional<Seconds> time();
 
-    record Forever() implements Ttl {
+    record NoExpiry() implements Ttl {
         @Override
         public Optional<Seconds> time() {
             return Optional.empty();

@@ -23,7 +23,7 @@ public interface WatchStream extends AutoCloseable {
      *
      * @param index one that the watched member has applied
      * @return false if the stream ended first
-     * @throws RefusedException with {@link Reason#COMPACTED} if the events are no longer available, or the
+     * @throws RejectedException with {@link Reason#COMPACTED} if the events are no longer available, or the
      *     member does not confirm that there are no more
      */
     default boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {

@@ -20,7 +20,7 @@ class EndpointTest {
         "' etcd1:2379 ', http://etcd1:2379",
         "project_etcd_1:2379/, http://project_etcd_1:2379"
     })
-    void urlsAreReadAsTheyAreTyped(String typed, String url) {
+    void parsesTypedUrls(String typed, String url) {
         assertThat(Endpoint.parse(typed)).hasToString(url);
     }
 
@@ -39,7 +39,7 @@ class EndpointTest {
                 "http://256.1.1.1:1",
                 "http://a_b:x"
             })
-    void whatIsNoClientUrlIsRefused(String typed) {
+    void rejectsInvalidClientUrls(String typed) {
         assertThatThrownBy(() -> Endpoint.parse(typed)).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -52,7 +52,7 @@ class EndpointTest {
         "http://project_etcd_1:2379, project_etcd_1, 2379",
         "https://project_etcd_1, project_etcd_1, 443"
     })
-    void hostAndPortAreKnownOfEach(String url, String host, int port) {
+    void extractsHostAndPort(String url, String host, int port) {
         assertThat(Endpoint.parse(url).host()).isEqualTo(host);
         assertThat(Endpoint.parse(url).port()).isEqualTo(port);
     }

@@ -65,12 +65,12 @@ class KeyTest {
                 "'\"\\q\"', '\"\\q\"'",
                 "'\"\\U00110000\"', '\"\\U00110000\"'"
             })
-    void textThatIsNoLiteralIsTakenAsItIs(String typed, String key) {
+    void parsesTextVerbatimUnlessValidlyQuoted(String typed, String key) {
         assertThat(Key.parse(typed, '/')).isEqualTo(Key.of(key));
     }
 
     @Test
-    void anyKeyIsReadBackFromItsTextAndHasItsOwnRow() {
+    void keysRoundTripThroughTextAndHaveUniqueLabels() {
         Random random = new Random(1);
         Map<List<Object>, Key> rows = new HashMap<>();
         for (int i = 0; i < 20_000; i++) {
@@ -108,7 +108,7 @@ class KeyTest {
     }
 
     @Test
-    void aRenamedDirectoryTakesItsKeysAlong() {
+    void renamingDirectoryMovesItsKeys() {
         Key source = Key.of("/a");
         assertThat(Key.of("/a/b/c").moved(source, Key.of("x"))).isEqualTo(Key.of("x/b/c"));
         assertThat(Key.of("/a/b/c").moved(source, Key.parse("x:y", ':'))).isEqualTo(Key.parse("x:y:b:c", ':'));

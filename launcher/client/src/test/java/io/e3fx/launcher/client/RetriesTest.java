@@ -22,7 +22,7 @@ class RetriesTest {
     private static final EtcdException LOST = new OutcomeUnknownException(MEMBER, error("request timed out"));
     private static final EtcdException UNSENT = new UnavailableException(
             List.of(new Attempt(MEMBER, Attempt.Kind.NO_QUORUM, "election", OptionalInt.empty())), new IOException());
-    private static final EtcdException REJECTED = new RefusedException(error("key exists"), MEMBER);
+    private static final EtcdException REJECTED = new RejectedException(error("key exists"), MEMBER);
     private static final String APPLIED = "applied";
     private static final String FOUND = "found";
     private static final String NOT_FOUND = "not found";
@@ -40,13 +40,13 @@ class RetriesTest {
     }
 
     @Test
-    void aDelayedWriteThatDefeatsItsRepetitionIsApplied() throws Exception {
+    void reportsSuccessWhenDelayedWriteOvertakesRetry() throws Exception {
         assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, FOUND)).isEqualTo(FOUND);
         assertThat(write(TASK, true, LOST, NOT_FOUND, REJECTED, FOUND)).isEqualTo(FOUND);
     }
 
     @Test
-    void aConflictWithAnotherClientStays() throws Exception {
+    void reportsConflictWithAnotherClient() throws Exception {
         assertThat(write(TASK, true, CONFLICT)).isEqualTo(CONFLICT);
         assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, NOT_FOUND)).isEqualTo(CONFLICT);
         assertThatThrownBy(() -> write(TASK, true, REJECTED)).isSameAs(REJECTED);
@@ -74,7 +74,7 @@ class RetriesTest {
 
     @Test
     void aWriteThatExceedsTheQuotaMayHaveBeenApplied() throws Exception {
-        EtcdException noSpace = new RefusedException(
+        EtcdException noSpace = new RejectedException(
                 EtcdError.of(Reason.NO_SPACE, 429, "etcdserver: mvcc: database space exceeded"), MEMBER);
 
         assertThat(write(TASK, true, noSpace, FOUND)).isEqualTo(FOUND);

@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.KeyRange;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Revisions;
 import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.TooLargeException;
@@ -68,7 +68,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
                 .filter(item -> item.source().expires())
                 .map(item -> puts.ttl().apply(item.source()).isPresent()
                         ? ttlUnsupported(item.target())
-                        : new TaskFailure.RanOut(item.source().key()))
+                        : new TaskFailure.Expired(item.source().key()))
                 .forEach(skip);
         return List.of();
     }
@@ -76,6 +76,6 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     public static TaskFailure ttlUnsupported(Key directory) {
         String message = "the v3 API supports a TTL only on keys, not on the directory " + directory;
         return new TaskFailure.Failed(
-                directory, new RefusedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
+                directory, new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message)));
     }
 }

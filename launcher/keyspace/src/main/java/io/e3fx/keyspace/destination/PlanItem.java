@@ -9,12 +9,12 @@ import java.util.Optional;
  * One row of a plan. Immutable.
  *
  * @param existing the conflicting key at the target, if any
- * @param obstacle why the item is blocked, if it is
+ * @param blocker why the item is blocked, if it is
  */
 public record PlanItem(
-        KeyNode source, Key target, Place place, Optional<KeyNode> existing, Optional<Blocked> obstacle) {
+        KeyNode source, Key target, TargetState place, Optional<KeyNode> existing, Optional<Blocked> blocker) {
     /** The current state of a target. */
-    public enum Place {
+    public enum TargetState {
         /** The target does not exist. */
         FREE,
         /** An existing directory, into which the source directory is merged. */
@@ -23,16 +23,16 @@ public record PlanItem(
         SAME,
         /** An existing key; the user decides whether to overwrite it. */
         TAKEN,
-        /** The target cannot be written; see {@link PlanItem#obstacle}. */
+        /** The target cannot be written; see {@link PlanItem#blocker}. */
         BLOCKED
     }
 
-    public PlanItem(KeyNode source, Key target, Place place) {
+    public PlanItem(KeyNode source, Key target, TargetState place) {
         this(source, target, place, Optional.empty(), Optional.empty());
     }
 
     public PlanItem takenBy(KeyNode current) {
-        return new PlanItem(source, target, Place.TAKEN, Optional.of(current), Optional.empty());
+        return new PlanItem(source, target, TargetState.TAKEN, Optional.of(current), Optional.empty());
     }
 
     public PlanItem blocked(Blocked.Reason reason) {
@@ -41,6 +41,6 @@ public record PlanItem(
 
     public PlanItem blocked(Blocked.Reason reason, Key cause) {
         return new PlanItem(
-                source, target, Place.BLOCKED, Optional.empty(), Optional.of(new Blocked(target, reason, cause)));
+                source, target, TargetState.BLOCKED, Optional.empty(), Optional.of(new Blocked(target, reason, cause)));
     }
 }

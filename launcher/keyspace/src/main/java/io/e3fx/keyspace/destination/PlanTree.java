@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
@@ -47,7 +47,7 @@ public record PlanTree(List<PlanItem> rows) {
     /** Keeps the given target keys and the directories above them, unless they are blocked. */
     public PlanTree only(Set<Key> targets) {
         List<PlanItem> possible =
-                rows.stream().filter(row -> row.place() != Place.BLOCKED).toList();
+                rows.stream().filter(row -> row.place() != TargetState.BLOCKED).toList();
         Set<Key> above = possible.stream()
                 .filter(row -> isKey(row) && targets.contains(row.target()))
                 .flatMap(row -> row.target().ancestors().stream())
@@ -60,7 +60,7 @@ public record PlanTree(List<PlanItem> rows) {
     /** The keys of the destination that no row shows, either as a target or as the obstacle of a directory. */
     public List<KeyNode> unlisted(Subtree destination) {
         Set<Bytes> listed = rows.stream()
-                .filter(row -> isKey(row) || row.place() == Place.BLOCKED)
+                .filter(row -> isKey(row) || row.place() == TargetState.BLOCKED)
                 .map(row -> row.target().bytes())
                 .collect(Collectors.toSet());
         return destination.nodes().stream()

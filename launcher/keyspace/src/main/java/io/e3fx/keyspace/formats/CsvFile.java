@@ -4,7 +4,7 @@ import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
 import java.io.IOException;
 import java.io.Writer;
@@ -34,7 +34,7 @@ final class CsvFile {
     private static final Pattern FORMULA =
             Pattern.compile("'*+[=+\\-@\\t\\r\uFF1D\uFF0B\uFF0D\uFF20].*", Pattern.DOTALL);
 
-    private static final Pattern NO_CELL = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F]");
 
     /** The longest lease that etcd grants. */
     private static final long MAX_TTL_SECONDS = 9_000_000_000L;
@@ -45,9 +45,9 @@ final class CsvFile {
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
         out.append(BYTE_ORDER_MARK).append("key,value,ttl,encoding\n");
         for (FileEntry entry : entries) {
-            boolean isPacked = !entry.value().isText()
-                    || NO_CELL.matcher(entry.value().text()).find();
-            String value = isPacked ? entry.value().base64() : entry.value().text();
+            boolean isBase64 = !entry.value().isText()
+                    || CONTROL_CHARACTER.matcher(entry.value().text()).find();
+            String value = isBase64 ? entry.value().base64() : entry.value().text();
             out.append(cell(entry.name().text()))
                     .append(',')
                     .append(cell(value))
@@ -56,7 +56,7 @@ final class CsvFile {
                             .map(ttl -> String.valueOf(ttl.toSeconds()))
                             .orElse(""))
                     .append(',')
-                    .append(isPacked ? BASE64 : "")
+                    .append(isBase64 ? BASE64 : "")
                     .append('\n');
         }
     }
@@ -73,8 +73,8 @@ final class CsvFile {
     /**
      * Reads a table whose header has at least the columns {@code key} and {@code value}. Ignores rows above the header.
      */
-    static FileContents read(String text) throws UnfitFileException {
-        List<Row> rows = rows(text, separator(text).orElseThrow(() -> new UnfitFileException(Fault.NO_COLUMNS)));
+    static FileContents read(String text) throws InvalidFileException {
+        List<Row> rows = rows(text, separator(text).orElseThrow(() -> new InvalidFileException(Fault.NO_COLUMNS)));
         for (int i = 0; i < rows.size(); i++) {
             List<String> names =
                     rows.get(i).cells().stream().map(CsvFile::column).toList();
@@ -82,7 +82,7 @@ final class CsvFile {
                 return read(names, rows.subList(i + 1, rows.size()));
             }
         }
-        throw new UnfitFileException(Fault.NO_COLUMNS);
+        throw new InvalidFileException(Fault.NO_COLUMNS);
     }
 
     static boolean hasHeader(String text) {
@@ -110,7 +110,7 @@ final class CsvFile {
         return names.contains("key") && names.contains("value");
     }
 
-    private static FileContents read(List<String> names, List<Row> rows) throws UnfitFileException {
+    private static FileContents read(List<String> names, List<Row> rows) throws InvalidFileException {
         EntryCollector entries = new EntryCollector();
         for (Row row : rows) {
             String name = text(row.cell(names.indexOf("key")));
@@ -122,28 +122,28 @@ final class CsvFile {
             boolean hasMore = count > names.size()
                     && !row.cells().subList(names.size(), count).stream().allMatch(String::isBlank);
             if ((name.isEmpty() && !isQuotedKey) || hasMore || count <= names.indexOf("value")) {
-                throw new UnfitFileException(Fault.CELLS, row.line());
+                throw new InvalidFileException(Fault.CELLS, row.line());
             }
             Bytes value = value(row, text(row.cell(names.indexOf("value"))), row.cell(names.indexOf("encoding")));
             entries.add(
                     new FileEntry(
                             Bytes.of(name),
                             value,
-                            time(row, row.cell(names.indexOf("ttl")).strip())),
+                            parseTtl(row, row.cell(names.indexOf("ttl")).strip())),
                     row.line());
         }
         return entries.contents();
     }
 
-    private static Bytes value(Row row, String cell, String encoding) throws UnfitFileException {
+    private static Bytes value(Row row, String cell, String encoding) throws InvalidFileException {
         return switch (column(encoding)) {
             case BASE64 -> JsonFile.base64(cell, row.line());
             case "", "text", "utf-8", "utf8" -> Bytes.of(cell);
-            default -> throw new UnfitFileException(Fault.VALUE_ENCODING, row.line(), encoding);
+            default -> throw new InvalidFileException(Fault.VALUE_ENCODING, row.line(), encoding);
         };
     }
 
-    private static Optional<Duration> time(Row row, String cell) throws UnfitFileException {
+    private static Optional<Duration> parseTtl(Row row, String cell) throws InvalidFileException {
         if (cell.isEmpty()) {
             return Optional.empty();
         }
@@ -156,7 +156,7 @@ final class CsvFile {
         } catch (ArithmeticException | NumberFormatException _) {
             // Reported below.
         }
-        throw new UnfitFileException(Fault.TIME, row.line(), cell);
+        throw new InvalidFileException(Fault.TIME, row.line(), cell);
     }
 
     /** A table row, which may span several lines of text. */
@@ -174,7 +174,7 @@ final class CsvFile {
         }
     }
 
-    private static List<Row> rows(String text, String separator) throws UnfitFileException {
+    private static List<Row> rows(String text, String separator) throws InvalidFileException {
         RowHandler handler = new RowHandler(separator.length() > 1);
         List<Row> rows;
         try {
@@ -190,14 +190,14 @@ final class CsvFile {
                     .stream()
                     .toList();
         } catch (CsvParseException _) {
-            throw new UnfitFileException(Fault.UNCLOSED, handler.buildRecord().line());
+            throw new InvalidFileException(Fault.UNCLOSED, handler.buildRecord().line());
         }
         // FastCSV accepts a quote that is never closed. Its cell then contains the empty line that was appended.
         Row last = rows.getLast();
         int open = last.cells().size() - 1;
         if (!last.cell(open).isEmpty()) {
             String before = String.join(",", last.cells().subList(0, open)) + ",";
-            throw new UnfitFileException(
+            throw new InvalidFileException(
                     Fault.UNCLOSED, last.line() + (int) before.lines().count() - 1);
         }
         return rows;

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.launcher.client.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,12 +15,12 @@ final class EntryCollector {
     private final Losses.Collector losses = new Losses.Collector();
 
     /** Adds the entry that starts in this line; the entries of a folder have line 0. */
-    void add(FileEntry entry, int line) throws UnfitFileException {
+    void add(FileEntry entry, int line) throws InvalidFileException {
         if (!names.add(entry.name())) {
-            throw new UnfitFileException(Fault.TWICE, entry.name().toString(), line);
+            throw new InvalidFileException(Fault.TWICE, entry.name().toString(), line);
         }
-        if (entries.size() == FileLimits.MOST_KEYS) {
-            throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
+        if (entries.size() == FileLimits.MAX_KEYS) {
+            throw new InvalidFileException(Fault.TOO_MANY, FileLimits.MAX_KEYS);
         }
         entries.add(entry);
     }

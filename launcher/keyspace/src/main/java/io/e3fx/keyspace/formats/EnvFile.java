@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.regex.Matcher;
@@ -43,7 +43,7 @@ final class EnvFile {
         return value.indexOf('\'') < 0 ? "'" + value + "'" : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
     }
 
-    static FileContents read(String text) throws UnfitFileException {
+    static FileContents read(String text) throws InvalidFileException {
         EntryCollector entries = new EntryCollector();
         int at = 0;
         int line = 1;
@@ -60,11 +60,11 @@ final class EnvFile {
     }
 
     /** Reads the assignment at this position and returns the end of its last line. */
-    private static int readVariable(String text, int at, int line, EntryCollector entries) throws UnfitFileException {
+    private static int readVariable(String text, int at, int line, EntryCollector entries) throws InvalidFileException {
         int end = endOfLine(text, at);
         Matcher start = START.matcher(text).region(at, end);
         if (!start.lookingAt()) {
-            throw new UnfitFileException(Fault.NO_NAME, line);
+            throw new InvalidFileException(Fault.NO_NAME, line);
         }
         String name = start.group(1);
         char quote = start.end() < end ? text.charAt(start.end()) : ' ';
@@ -77,7 +77,7 @@ final class EnvFile {
         end = endOfLine(text, close);
         String rest = text.substring(close + 1, end).strip();
         if (!rest.isEmpty() && !rest.startsWith("#")) {
-            throw new UnfitFileException(Fault.UNCLOSED, line);
+            throw new InvalidFileException(Fault.UNCLOSED, line);
         }
         String value = text.substring(start.end() + 1, close);
         entries.add(new FileEntry(name, quote == '"' ? unescaped(value) : value), line);
@@ -89,7 +89,7 @@ final class EnvFile {
     }
 
     /** Returns the index of the quote that closes the one at {@code open}. */
-    private static int close(String lines, int open, int line) throws UnfitFileException {
+    private static int close(String lines, int open, int line) throws InvalidFileException {
         char quote = lines.charAt(open);
         for (int i = open + 1; i < lines.length(); i++) {
             char c = lines.charAt(i);
@@ -100,7 +100,7 @@ final class EnvFile {
                 i++;
             }
         }
-        throw new UnfitFileException(Fault.UNCLOSED, line);
+        throw new InvalidFileException(Fault.UNCLOSED, line);
     }
 
     private static String unescaped(String value) {

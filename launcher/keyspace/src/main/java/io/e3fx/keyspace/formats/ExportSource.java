@@ -137,7 +137,7 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
                 continue;
             }
             if (key.startsWith(prefix)) {
-                named.accept(item.entry().called(key.slice(prefix.size(), key.size())));
+                named.accept(item.entry().withName(key.slice(prefix.size(), key.size())));
             } else {
                 unnamed.accept(key);
             }

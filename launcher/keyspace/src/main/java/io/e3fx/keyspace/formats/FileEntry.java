@@ -22,7 +22,7 @@ public record FileEntry(Bytes name, Bytes value, Optional<Duration> ttl) {
         this(Bytes.of(name), Bytes.of(value));
     }
 
-    FileEntry called(Bytes other) {
+    FileEntry withName(Bytes other) {
         return new FileEntry(other, value, ttl);
     }
 }

@@ -27,12 +27,12 @@ public enum FileFormat {
     }
 
     /** Whether the format preserves TTLs. */
-    boolean hasTimes() {
+    boolean supportsTtl() {
         return this == CSV;
     }
 
     /** Whether the format supports binary values. */
-    boolean hasBytes() {
+    boolean supportsBinary() {
         return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
     }
 

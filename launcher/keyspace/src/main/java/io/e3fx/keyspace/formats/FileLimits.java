@@ -6,10 +6,10 @@ import io.e3fx.keyspace.syntax.Formats;
 public final class FileLimits {
 
     /** The maximum length of a text file, which equals the limit of the syntax check. */
-    static final int MOST_CHARACTERS = Formats.MOST_CHARACTERS;
+    static final int MAX_CHARACTERS = Formats.MAX_CHARACTERS;
 
     /** Also the maximum number of keys in a plan. */
-    public static final int MOST_KEYS = 10_000;
+    public static final int MAX_KEYS = 10_000;
 
     private FileLimits() {}
 }

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.launcher.client.Bytes;
 import java.io.Writer;
@@ -24,8 +24,8 @@ final class JsonFile {
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(FileLimits.MOST_CHARACTERS)
-                    .maxNameLength(FileLimits.MOST_CHARACTERS)
+                    .maxStringLength(FileLimits.MAX_CHARACTERS)
+                    .maxNameLength(FileLimits.MAX_CHARACTERS)
                     .build())
             .build();
 
@@ -97,7 +97,7 @@ final class JsonFile {
     }
 
     /** Reads any of the three JSON formats. Numbers and booleans keep their original text. */
-    static FileContents read(String text, char separator) throws UnfitFileException {
+    static FileContents read(String text, char separator) throws InvalidFileException {
         UserFiles.checkSyntax(Format.JSON, text);
         try (JsonParser outline = FACTORY.createParser(ObjectReadContext.empty(), text);
                 JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
@@ -105,14 +105,14 @@ final class JsonFile {
             return switch (JsonShape.of(outline)) {
                 case KEYS -> readKeys(in, separator);
                 case ETCDCTL -> readRange(in);
-                case V2_RESPONSE -> throw new UnfitFileException(Fault.V2_RESPONSE);
-                case CONSUL -> throw new UnfitFileException(Fault.CONSUL);
-                case OTHER -> throw new UnfitFileException(Fault.NO_NAMES);
+                case V2_RESPONSE -> throw new InvalidFileException(Fault.V2_RESPONSE);
+                case CONSUL -> throw new InvalidFileException(Fault.CONSUL);
+                case OTHER -> throw new InvalidFileException(Fault.NO_NAMES);
             };
         }
     }
 
-    private static FileContents readKeys(JsonParser in, char separator) throws UnfitFileException {
+    private static FileContents readKeys(JsonParser in, char separator) throws InvalidFileException {
         EntryCollector entries = new EntryCollector();
         while (in.nextValue() != JsonToken.END_OBJECT) {
             readValue(in, in.currentName(), separator, entries);
@@ -121,7 +121,7 @@ final class JsonFile {
     }
 
     private static void readValue(JsonParser in, String name, char separator, EntryCollector entries)
-            throws UnfitFileException {
+            throws InvalidFileException {
         switch (in.currentToken()) {
             case START_OBJECT -> {
                 boolean isEmpty = true;
@@ -144,7 +144,7 @@ final class JsonFile {
         }
     }
 
-    private static FileContents readRange(JsonParser in) throws UnfitFileException {
+    private static FileContents readRange(JsonParser in) throws InvalidFileException {
         EntryCollector entries = new EntryCollector();
         int count = 0;
         while (in.nextValue() != JsonToken.END_OBJECT) {
@@ -167,7 +167,7 @@ final class JsonFile {
                 read.entries(), FileContents.Naming.WHOLE, read.losses().and(partial));
     }
 
-    private static void readKeyValue(JsonParser in, EntryCollector entries) throws UnfitFileException {
+    private static void readKeyValue(JsonParser in, EntryCollector entries) throws InvalidFileException {
         int line = line(in);
         Bytes key = Bytes.EMPTY;
         Bytes value = Bytes.EMPTY;
@@ -183,7 +183,7 @@ final class JsonFile {
             }
         }
         if (key.isEmpty()) {
-            throw new UnfitFileException(Fault.NO_NAME, line);
+            throw new InvalidFileException(Fault.NO_NAME, line);
         }
         entries.add(new FileEntry(key, value), line);
         if (hasLease) {
@@ -196,11 +196,11 @@ final class JsonFile {
     }
 
     /** Decodes base64, which may be wrapped over several lines. */
-    static Bytes base64(String text, int line) throws UnfitFileException {
+    static Bytes base64(String text, int line) throws InvalidFileException {
         try {
             return Bytes.ofBase64(text.replaceAll("\\s", ""));
         } catch (IllegalArgumentException _) {
-            throw new UnfitFileException(Fault.BASE64, line);
+            throw new InvalidFileException(Fault.BASE64, line);
         }
     }
 }

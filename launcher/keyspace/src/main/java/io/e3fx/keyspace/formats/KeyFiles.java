@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.launcher.client.Bytes;
 import java.io.IOException;
@@ -17,7 +17,7 @@ public final class KeyFiles {
     private KeyFiles() {}
 
     /** Reads a file, or all files in a folder. */
-    public static FileContents read(Path place, char separator) throws UnfitFileException {
+    public static FileContents read(Path place, char separator) throws InvalidFileException {
         if (Files.isDirectory(place)) {
             EntryCollector entries = new EntryCollector();
             readFolder(place, "", separator, entries);
@@ -27,7 +27,7 @@ public final class KeyFiles {
     }
 
     /** Selects the format by the file's name, or else by its content. */
-    public static FileContents read(String fileName, byte[] bytes, char separator) throws UnfitFileException {
+    public static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
         String name = fileName.toLowerCase(Locale.ROOT);
         String text = UserFiles.text(bytes);
         return switch (name.substring(name.lastIndexOf('.') + 1)) {
@@ -39,14 +39,14 @@ public final class KeyFiles {
             case String _ when text.stripLeading().startsWith("{") -> JsonFile.read(text, separator);
             // Spreadsheets save a UTF-16 table as .txt.
             case String extension when extension.equals("txt") && CsvFile.hasHeader(text) -> CsvFile.read(text);
-            default -> throw new UnfitFileException(Fault.UNKNOWN, fileName);
+            default -> throw new InvalidFileException(Fault.UNKNOWN, fileName);
         };
     }
 
     private static void readFolder(Path folder, String above, char separator, EntryCollector entries)
-            throws UnfitFileException {
-        if (above.chars().filter(c -> c == separator).count() > Formats.DEEPEST) {
-            throw new UnfitFileException(Fault.TOO_DEEP, Formats.DEEPEST);
+            throws InvalidFileException {
+        if (above.chars().filter(c -> c == separator).count() > Formats.MAX_DEPTH) {
+            throw new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH);
         }
         for (Path file : list(folder)) {
             String name = above + file.getFileName();
@@ -60,13 +60,13 @@ public final class KeyFiles {
         }
     }
 
-    private static List<Path> list(Path folder) throws UnfitFileException {
+    private static List<Path> list(Path folder) throws InvalidFileException {
         // Skipped files and empty folders yield no keys, so a truncated list need not exceed the key limit later.
-        int maxFiles = 2 * FileLimits.MOST_KEYS;
+        int maxFiles = 2 * FileLimits.MAX_KEYS;
         try (Stream<Path> inside = Files.list(folder)) {
             List<Path> files = inside.limit(maxFiles + 1L).sorted().toList();
             if (files.size() > maxFiles) {
-                throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
+                throw new InvalidFileException(Fault.TOO_MANY, FileLimits.MAX_KEYS);
             }
             return files;
         } catch (IOException e) {

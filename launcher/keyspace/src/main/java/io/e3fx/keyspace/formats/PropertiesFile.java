@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -43,7 +43,7 @@ final class PropertiesFile {
     }
 
     /** Loads one entry at a time, because {@link Properties} reports neither line numbers nor duplicates. */
-    static FileContents read(String text) throws UnfitFileException {
+    static FileContents read(String text) throws InvalidFileException {
         EntryCollector entries = new EntryCollector();
         StringBuilder entry = new StringBuilder();
         int number = 0;
@@ -72,12 +72,12 @@ final class PropertiesFile {
         return (line.length() - end) % 2 == 1;
     }
 
-    private static void load(String entry, int line, EntryCollector entries) throws UnfitFileException {
+    private static void load(String entry, int line, EntryCollector entries) throws InvalidFileException {
         Properties loaded = new Properties();
         try {
             loaded.load(new StringReader(entry));
         } catch (IllegalArgumentException _) {
-            throw new UnfitFileException(Fault.ESCAPE, line);
+            throw new InvalidFileException(Fault.ESCAPE, line);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.files.FileText;
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 public final class UserFiles {
 
     /** Enough for the longest text in UTF-16. */
-    public static final int MAX_BYTES = 2 * Formats.MOST_CHARACTERS;
+    public static final int MAX_BYTES = 2 * Formats.MAX_CHARACTERS;
 
     /** Characters that some operating systems forbid in file names. */
     private static final String UNFIT = "[<>:\"/\\\\|?*\\p{Cntrl}\\p{Cs}]";
@@ -47,11 +47,11 @@ public final class UserFiles {
     }
 
     /** Reads a file of at most {@link #MAX_BYTES}. */
-    public static byte[] bytes(Path file) throws UnfitFileException {
+    public static byte[] bytes(Path file) throws InvalidFileException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new UnfitFileException(Fault.TOO_LARGE, file, MAX_BYTES);
+                throw new InvalidFileException(Fault.TOO_LARGE, file, MAX_BYTES);
             }
             return bytes;
         } catch (IOException e) {
@@ -60,38 +60,38 @@ public final class UserFiles {
     }
 
     /** Names the cause of a failed read, which the most common exceptions omit from their message. */
-    public static UnfitFileException unreadable(Path file, IOException failure) {
+    public static InvalidFileException unreadable(Path file, IOException failure) {
         return switch (failure) {
-            case NoSuchFileException _ -> new UnfitFileException(Fault.NOT_FOUND, file);
-            case AccessDeniedException _ -> new UnfitFileException(Fault.DENIED, file);
-            default -> new UnfitFileException(Fault.UNREADABLE, file, String.valueOf(failure.getMessage()));
+            case NoSuchFileException _ -> new InvalidFileException(Fault.NOT_FOUND, file);
+            case AccessDeniedException _ -> new InvalidFileException(Fault.DENIED, file);
+            default -> new InvalidFileException(Fault.UNREADABLE, file, String.valueOf(failure.getMessage()));
         };
     }
 
     /** Reads a file and decodes it as {@link FileText} does. */
-    public static String text(Path file) throws UnfitFileException {
+    public static String text(Path file) throws InvalidFileException {
         return text(bytes(file));
     }
 
     /** Decodes a file as {@link FileText} does. */
-    public static String text(byte[] bytes) throws UnfitFileException {
+    public static String text(byte[] bytes) throws InvalidFileException {
         return switch (FileText.decode(bytes)) {
             case FileText.Decoded(String text) -> text;
-            case FileText.OtherEncoding(int line) -> throw new UnfitFileException(Fault.ENCODING, line);
-            case FileText.Binary _ -> throw new UnfitFileException(Fault.NO_TEXT);
+            case FileText.OtherEncoding(int line) -> throw new InvalidFileException(Fault.ENCODING, line);
+            case FileText.Binary _ -> throw new InvalidFileException(Fault.NO_TEXT);
         };
     }
 
     /** Rejects invalid JSON or YAML with the message that the value editor shows for it. */
-    public static void checkSyntax(Format format, String text) throws UnfitFileException {
+    public static void checkSyntax(Format format, String text) throws InvalidFileException {
         switch (Formats.check(format, text)) {
             case FormatCheck.Valid _ -> {}
             case FormatCheck.Invalid(int line, int column, String message) ->
-                throw new UnfitFileException(Fault.SYNTAX, line, column, message);
+                throw new InvalidFileException(Fault.SYNTAX, line, column, message);
             case FormatCheck.Unchecked(FormatCheck.Reason reason) ->
                 throw reason == FormatCheck.Reason.TOO_DEEP
-                        ? new UnfitFileException(Fault.TOO_DEEP, Formats.DEEPEST)
-                        : new UnfitFileException(Fault.TOO_LONG, Formats.MOST_CHARACTERS);
+                        ? new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH)
+                        : new InvalidFileException(Fault.TOO_LONG, Formats.MAX_CHARACTERS);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.launcher.client.Bytes;
@@ -27,10 +27,10 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 final class YamlReader {
 
     /** Bounds the expansion of aliases, which can be exponential without yielding a single key. */
-    private static final int MAX_VISITS = 20 * FileLimits.MOST_KEYS;
+    private static final int MAX_VISITS = 20 * FileLimits.MAX_KEYS;
 
     private static final LoadSettings SETTINGS = LoadSettings.builder()
-            .setCodePointLimit(FileLimits.MOST_CHARACTERS)
+            .setCodePointLimit(FileLimits.MAX_CHARACTERS)
             .setMaxAliasesForCollections(Integer.MAX_VALUE)
             .setSchema(new CoreSchema())
             .build();
@@ -63,24 +63,24 @@ final class YamlReader {
         this.separator = separator;
     }
 
-    static FileContents read(String text, char separator) throws UnfitFileException {
+    static FileContents read(String text, char separator) throws InvalidFileException {
         UserFiles.checkSyntax(Format.YAML, text);
         Optional<Node> root;
         try {
             root = new UnmergedComposer(text).getSingleNode();
         } catch (ComposerException e) {
             // The syntax check has ruled out the other cause, an undefined alias.
-            throw new UnfitFileException(Fault.DOCUMENTS, line(e.getProblemMark()));
+            throw new InvalidFileException(Fault.DOCUMENTS, line(e.getProblemMark()));
         }
         if (root.isEmpty() || !(root.get() instanceof MappingNode mapping)) {
-            throw new UnfitFileException(Fault.NO_NAMES);
+            throw new InvalidFileException(Fault.NO_NAMES);
         }
         YamlReader reader = new YamlReader(separator);
         reader.read(mapping, "", 0);
         return reader.entries.contents();
     }
 
-    private void read(MappingNode mapping, String prefix, int depth) throws UnfitFileException {
+    private void read(MappingNode mapping, String prefix, int depth) throws InvalidFileException {
         for (Member member : members(mapping, depth)) {
             String name = prefix + member.name();
             switch (member.value()) {
@@ -99,14 +99,14 @@ final class YamlReader {
     }
 
     /** Applies merge keys, which are shallow: the mapping's own names win, then those of the earlier source. */
-    private List<Member> members(MappingNode mapping, int depth) throws UnfitFileException {
+    private List<Member> members(MappingNode mapping, int depth) throws InvalidFileException {
         checkBounds(mapping, depth);
         List<Member> own = new ArrayList<>();
         List<Member> merged = new ArrayList<>();
         for (NodeTuple tuple : mapping.getValue()) {
             int line = line(tuple.getKeyNode().getStartMark());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                throw new UnfitFileException(Fault.NO_NAME, line);
+                throw new InvalidFileException(Fault.NO_NAME, line);
             }
             if (key.getTag().equals(PENDING_MERGE)) {
                 merged.addAll(sources(tuple.getValueNode(), line, depth));
@@ -125,27 +125,27 @@ final class YamlReader {
         return all;
     }
 
-    private List<Member> sources(Node value, int line, int depth) throws UnfitFileException {
+    private List<Member> sources(Node value, int line, int depth) throws InvalidFileException {
         List<Member> members = new ArrayList<>();
         for (Node source : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
             if (!(source instanceof MappingNode mapping)) {
-                throw new UnfitFileException(Fault.MERGE_KEY, line);
+                throw new InvalidFileException(Fault.MERGE_KEY, line);
             }
             members.addAll(members(mapping, depth + 1));
         }
         return members;
     }
 
-    private void checkBounds(MappingNode mapping, int depth) throws UnfitFileException {
+    private void checkBounds(MappingNode mapping, int depth) throws InvalidFileException {
         if (mapping.isRecursive()) {
-            throw new UnfitFileException(Fault.RECURSIVE, line(mapping.getStartMark()));
+            throw new InvalidFileException(Fault.RECURSIVE, line(mapping.getStartMark()));
         }
-        if (depth > Formats.DEEPEST) {
-            throw new UnfitFileException(Fault.TOO_DEEP, Formats.DEEPEST);
+        if (depth > Formats.MAX_DEPTH) {
+            throw new InvalidFileException(Fault.TOO_DEEP, Formats.MAX_DEPTH);
         }
         visits += 1 + mapping.getValue().size();
         if (visits > MAX_VISITS) {
-            throw new UnfitFileException(Fault.TOO_MANY, FileLimits.MOST_KEYS);
+            throw new InvalidFileException(Fault.TOO_MANY, FileLimits.MAX_KEYS);
         }
     }
 

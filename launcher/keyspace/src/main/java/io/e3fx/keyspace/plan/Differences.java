@@ -34,17 +34,17 @@ public record Differences(Plan plan, List<KeyNode> onlyHere, List<KeyNode> uncer
     /** Returns one difference per key, sorted by key. */
     public List<KeyDifference> list() {
         Stream<KeyDifference> planned = plan.puts().stream().map(Differences::difference);
-        Stream<KeyDifference> alone = onlyHere.stream()
+        Stream<KeyDifference> onlyAtTarget = onlyHere.stream()
                 .map(node -> new KeyDifference(
                         node.key(), Kind.ONLY_HERE, Optional.of(node), Optional.empty(), Optional.empty()));
-        Stream<KeyDifference> kept = uncertain.stream()
+        Stream<KeyDifference> undecided = uncertain.stream()
                 .map(node -> new KeyDifference(
                         node.key(),
                         Kind.BLOCKED,
                         Optional.of(node),
                         Optional.empty(),
                         Optional.of(new Blocked(node.key(), Blocked.Reason.UNKNOWN_AT_SOURCE))));
-        return Stream.concat(planned, Stream.concat(alone, kept))
+        return Stream.concat(planned, Stream.concat(onlyAtTarget, undecided))
                 .sorted(Comparator.comparing(KeyDifference::key))
                 .toList();
     }
@@ -58,11 +58,11 @@ public record Differences(Plan plan, List<KeyNode> onlyHere, List<KeyNode> uncer
         };
         Optional<KeyNode> wanted = Optional.of(item.source());
         return new KeyDifference(
-                item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.obstacle());
+                item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.blocker());
     }
 
     /** Returns the plan that applies the differences of the given keys. */
-    public Plan taking(Set<Key> keys) {
+    public Plan runFor(Set<Key> keys) {
         return plan.only(
                 keys,
                 onlyHere.stream().filter(node -> keys.contains(node.key())).toList());

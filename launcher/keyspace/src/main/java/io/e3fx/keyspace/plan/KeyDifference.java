@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param key the destination path
  * @param here the current state
  * @param wanted the desired state
- * @param obstacle why the key is blocked, if it is
+ * @param blocker why the key is blocked, if it is
  */
 public record KeyDifference(
-        Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted, Optional<Blocked> obstacle) {
+        Key key, Kind kind, Optional<KeyNode> here, Optional<KeyNode> wanted, Optional<Blocked> blocker) {
 
     public enum Kind {
         /** The key exists only at the source. */
@@ -29,7 +29,7 @@ public record KeyDifference(
         SAME;
 
         /** Whether a difference of this kind can be applied. */
-        public boolean isPossible() {
+        public boolean isApplicable() {
             return effect().isPresent();
         }
 

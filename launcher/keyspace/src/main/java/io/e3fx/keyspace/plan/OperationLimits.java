@@ -22,6 +22,6 @@ public record OperationLimits(Subtree.Bounds planned, int requestsInFlight, int 
 
     /** 10,000 nodes with 16 MiB, 4 requests in flight, 500 files of 1 MiB. */
     public static OperationLimits defaults() {
-        return new OperationLimits(new Subtree.Bounds(FileLimits.MOST_KEYS, 16L << 20), 4, 500, 1 << 20);
+        return new OperationLimits(new Subtree.Bounds(FileLimits.MAX_KEYS, 16L << 20), 4, 500, 1 << 20);
     }
 }

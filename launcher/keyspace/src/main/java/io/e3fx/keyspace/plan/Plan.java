@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanTree;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
@@ -53,7 +53,7 @@ public record Plan(
     /** Creates deleted keys again, unless they exist. */
     public static Plan restoring(List<KeyNode> keys, Instant now) {
         PlanTree tree = new PlanTree(keys.stream()
-                .map(key -> new PlanItem(key, key.key(), Place.FREE))
+                .map(key -> new PlanItem(key, key.key(), TargetState.FREE))
                 .toList());
         return new Plan(Transfer.Kind.RESTORE, tree, List.of(), OnExisting.SKIP, now, Set.of(), Unreadable.NONE);
     }
@@ -116,7 +116,7 @@ public record Plan(
 
     /** Whether an existing key prevents the whole plan. */
     boolean isStopped() {
-        return onExisting == OnExisting.STOP && count(Place.TAKEN) > 0;
+        return onExisting == OnExisting.STOP && count(TargetState.TAKEN) > 0;
     }
 
     /** Returns the effects of the plan, assuming no conflicts. */
@@ -124,12 +124,12 @@ public record Plan(
         if (isStopped()) {
             return KeyTally.NONE;
         }
-        int updated = onExisting == OnExisting.OVERWRITE ? count(Place.TAKEN) : 0;
-        int created = countPuts(item -> item.place() == Place.FREE);
+        int updated = onExisting == OnExisting.OVERWRITE ? count(TargetState.TAKEN) : 0;
+        int created = countPuts(item -> item.place() == TargetState.FREE);
         KeyTally keys = kind == Transfer.Kind.MOVE
                 ? KeyTally.of(Effect.MOVE, created + updated).and(KeyTally.of(Effect.REPLACE, updated))
                 : KeyTally.of(Effect.CREATE, created).and(KeyTally.of(Effect.UPDATE, updated));
-        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(Place.FREE)))
+        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE)))
                 .and(KeyTally.of(deletes, Map.of()));
     }
 
@@ -147,7 +147,7 @@ public record Plan(
     /** The lease of each key that has one and would be written. */
     static Stream<Long> writtenLeases(PlanTree tree) {
         return tree.keys().stream()
-                .filter(item -> item.place() == Place.FREE || item.place() == Place.TAKEN)
+                .filter(item -> item.place() == TargetState.FREE || item.place() == TargetState.TAKEN)
                 .map(item -> item.source().lease())
                 .filter(lease -> lease != 0);
     }
@@ -172,7 +172,7 @@ public record Plan(
     }
 
     /** Counts the rows of the preview whose target is in this state. */
-    public int count(Place place) {
+    public int count(TargetState place) {
         return (int) items().stream().filter(item -> item.place() == place).count();
     }
 
@@ -187,7 +187,7 @@ public record Plan(
     }
 
     /** Returns the keys whose values may have lost non-UTF-8 bytes. */
-    public List<Key> damaged() {
+    public List<Key> corrupt() {
         return items().stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
@@ -198,8 +198,8 @@ public record Plan(
     /** Whether the plan has one item, no conflict and no warning, and so needs no preview. */
     public boolean isPlain() {
         return items().size() == 1
-                && count(Place.FREE) == 1
-                && damaged().isEmpty()
+                && count(TargetState.FREE) == 1
+                && corrupt().isEmpty()
                 && unreadable.files().isEmpty()
                 && unrenewedCount() == 0;
     }

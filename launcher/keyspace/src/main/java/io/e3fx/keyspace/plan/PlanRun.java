@@ -3,7 +3,7 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.Destination.Step;
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -73,10 +73,10 @@ public final class PlanRun implements Job {
         List<PlanItem> sent = new ArrayList<>();
         List<PlanItem> skipped = new ArrayList<>();
         for (PlanItem item : plan.puts()) {
-            if (item.place() != Place.SAME) {
-                Optional<TaskFailure> obstacle = obstacle(item, now);
-                obstacle.ifPresent(task::skip);
-                (obstacle.isPresent() ? skipped : sent).add(item);
+            if (item.place() != TargetState.SAME) {
+                Optional<TaskFailure> blocker = blocker(item, now);
+                blocker.ifPresent(task::skip);
+                (blocker.isPresent() ? skipped : sent).add(item);
             }
         }
         boolean isMove = plan.kind() == Transfer.Kind.MOVE;
@@ -117,12 +117,12 @@ public final class PlanRun implements Job {
     }
 
     /** Returns the reason to skip a key, if any. */
-    private Optional<TaskFailure> obstacle(PlanItem item, Instant now) {
+    private Optional<TaskFailure> blocker(PlanItem item, Instant now) {
         KeyNode source = item.source();
-        if (item.obstacle().isPresent()) {
-            return Optional.of(item.obstacle().get());
+        if (item.blocker().isPresent()) {
+            return Optional.of(item.blocker().get());
         }
-        if (item.place() == Place.TAKEN && plan.onExisting() != OnExisting.OVERWRITE) {
+        if (item.place() == TargetState.TAKEN && plan.onExisting() != OnExisting.OVERWRITE) {
             return Optional.of(new TaskFailure.Exists(item.target()));
         }
         return ttl(source, now).isPresent()
@@ -130,7 +130,7 @@ public final class PlanRun implements Job {
                 : Optional.of(
                         source.lease() != 0
                                 ? new TaskFailure.UnknownTtl(source.key())
-                                : new TaskFailure.RanOut(source.key()));
+                                : new TaskFailure.Expired(source.key()));
     }
 
     /** The lease or TTL of a copy; absent if the TTL is unknown or has expired since it was read. */
@@ -155,7 +155,7 @@ public final class PlanRun implements Job {
 
     private void report(KeyNode source, Mutation.Step failed, MutationTask task) {
         Optional<TaskFailure> failure = failed.outcome().isLeaseGone()
-                ? Optional.of(new TaskFailure.RanOut(source.key()))
+                ? Optional.of(new TaskFailure.Expired(source.key()))
                 : destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
         failure.ifPresentOrElse(task::fail, task::done);
         if (failure.filter(TaskFailure.Exists.class::isInstance).isPresent() && plan.onExisting() == OnExisting.STOP) {

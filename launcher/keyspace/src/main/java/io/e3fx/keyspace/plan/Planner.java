@@ -3,13 +3,13 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanTree;
 import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Losses;
-import io.e3fx.keyspace.formats.UnfitFileException;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.launcher.client.Bytes;
@@ -78,7 +78,7 @@ public final class Planner {
      */
     public Plan plan(KeyAccess source, Transfer transfer, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        Instant began = clock.instant();
+        Instant startedAt = clock.instant();
         List<Subtree> sources = new ArrayList<>();
         int nodes = 0;
         long bytes = 0;
@@ -95,7 +95,7 @@ public final class Planner {
             bytes += sources.getLast().valueBytes();
             bounds.check(nodes, bytes);
         }
-        return plan(transfer, new WantedEntries(sources, List.of()), began);
+        return plan(transfer, new WantedEntries(sources, List.of()), startedAt);
     }
 
     /** Plans a transfer whose sources have just been read. */
@@ -109,19 +109,19 @@ public final class Planner {
         List<PlanItem> rows = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
-            sources.get(i).nodes().forEach(node -> rows.add(new PlanItem(node, route.place(node.key()), Place.FREE)));
+            sources.get(i).nodes().forEach(node -> rows.add(new PlanItem(node, route.place(node.key()), TargetState.FREE)));
         }
         Destination.Targets targets = destination(keys)
                 .read(transfer.routes().stream().map(Transfer.Route::target).toList(), new PlanTree(rows));
         Set<Bytes> written = new HashSet<>();
         PlanTree tree = targets.tree().mapKeys(item -> {
-            if (item.place() != Place.BLOCKED && !written.add(item.target().bytes())) {
+            if (item.place() != TargetState.BLOCKED && !written.add(item.target().bytes())) {
                 return item.blocked(Blocked.Reason.DUPLICATE);
             }
             return item.existing()
                             .filter(current -> isCopied(item.source(), current, transfer.kind()))
                             .isPresent()
-                    ? new PlanItem(item.source(), item.target(), Place.SAME)
+                    ? new PlanItem(item.source(), item.target(), TargetState.SAME)
                     : item;
         });
         Plan.Unreadable unreadable = new Plan.Unreadable(
@@ -157,7 +157,7 @@ public final class Planner {
      *     unless all of them are already in it
      */
     public Differences compareFile(Path file, KeyNaming naming, String directory, Scope scope)
-            throws UnfitFileException, EtcdException, InterruptedException {
+            throws InvalidFileException, EtcdException, InterruptedException {
         Instant now = clock.instant();
         FileContents contents = KeyFiles.read(file, naming.separator());
         Bytes prefix = naming.prefix(directory);

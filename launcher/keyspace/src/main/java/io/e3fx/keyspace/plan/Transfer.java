@@ -76,13 +76,13 @@ public record Transfer(Kind kind, List<Route> routes) {
 
     /** Returns the paths that are not nested in another of the given paths. */
     public static List<Key> outermost(List<Key> paths) {
-        List<Key> kept = new ArrayList<>();
+        List<Key> roots = new ArrayList<>();
         for (Key path : paths.stream().distinct().sorted().toList()) {
-            if (kept.stream().noneMatch(above -> path.isAtOrBelow(above))) {
-                kept.add(path);
+            if (roots.stream().noneMatch(above -> path.isAtOrBelow(above))) {
+                roots.add(path);
             }
         }
-        return kept;
+        return roots;
     }
 
     /** Returns why the transfer is impossible, if it is. Unlike a directory, a key may move below its own name. */

@@ -38,7 +38,7 @@ public final class TtlRequests {
     }
 
     /** Attaches the key to an existing lease. */
-    public static Write putOn(long lease, KeyNode node) {
+    public static Write attachTo(long lease, KeyNode node) {
         return withTtl(node, new Ttl.OnLease(lease));
     }
 

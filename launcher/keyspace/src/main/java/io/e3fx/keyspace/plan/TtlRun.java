@@ -32,10 +32,10 @@ public final class TtlRun implements Job {
         record To(Duration time) implements Change {}
 
         /** Extends the remaining TTL. Keys without a TTL are skipped. */
-        record Longer(Duration more) implements Change {}
+        record Extend(Duration more) implements Change {}
 
         /** Removes the TTL. */
-        record Forever() implements Change {}
+        record Remove() implements Change {}
     }
 
     /** Whether watchers are notified of the new TTL. */
@@ -43,7 +43,7 @@ public final class TtlRun implements Job {
         TELL,
         /**
          * Uses {@code refresh=true}, which neither resends values nor notifies watchers. Ignored for {@link
-         * Change.Forever}.
+         * Change.Remove}.
          */
         QUIET
     }
@@ -74,7 +74,7 @@ public final class TtlRun implements Job {
                 keys.read(path)
                         .node()
                         .ifPresentOrElse(
-                                node -> obstacle(node).ifPresentOrElse(task::skip, () -> found.put(path, node)),
+                                node -> blocker(node).ifPresentOrElse(task::skip, () -> found.put(path, node)),
                                 () -> task.skip(new TaskFailure.Changed(path, Optional.empty(), Optional.empty())));
             } catch (EtcdException failure) {
                 task.skip(new TaskFailure.Failed(path, failure));
@@ -99,15 +99,15 @@ public final class TtlRun implements Job {
                 isCut ? TaskReport.End.CANCELLED : report.end());
     }
 
-    private Optional<TaskFailure> obstacle(KeyNode node) {
-        if (change instanceof Change.Longer && node.expiration().isEmpty()) {
+    private Optional<TaskFailure> blocker(KeyNode node) {
+        if (change instanceof Change.Extend && node.expiration().isEmpty()) {
             return Optional.of(
                     node.expires() ? new TaskFailure.UnknownTtl(node.key()) : new TaskFailure.Permanent(node.key()));
         }
         if (keys.revisions().isPresent() && request(node) instanceof Write.Extension) {
             return Optional.of(FlatDestination.ttlUnsupported(node.key()));
         }
-        boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Forever);
+        boolean isQuiet = notice == Notice.QUIET && !(change instanceof Change.Remove);
         return !isQuiet && TtlRequests.sendsLostBytes(node)
                 ? Optional.of(new TaskFailure.LostBytes(node.key()))
                 : Optional.empty();
@@ -116,9 +116,9 @@ public final class TtlRun implements Job {
     private Write request(KeyNode node) {
         return switch (change) {
             case Change.To(Duration time) -> timed(node, time);
-            case Change.Longer(Duration more) ->
+            case Change.Extend(Duration more) ->
                 timed(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
-            case Change.Forever _ -> TtlRequests.remove(node);
+            case Change.Remove _ -> TtlRequests.remove(node);
         };
     }
 

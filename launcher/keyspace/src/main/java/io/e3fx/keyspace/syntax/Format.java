@@ -15,10 +15,10 @@ public enum Format {
     PLAIN;
 
     /** The number of lines sampled to detect the format of a long value. */
-    private static final int LINES_LOOKED_AT = 200;
+    private static final int MAX_SAMPLED_LINES = 200;
 
     /** The number of characters sampled per line; none of the patterns needs more. */
-    private static final int CHARACTERS_LOOKED_AT = 200;
+    private static final int MAX_SAMPLED_CHARS = 200;
 
     private static final Pattern YAML_LINE = Pattern.compile("(- .*|-|(- )*[^\\s:#\\[{&*!|>%@`][^:#]*:(\\s.*)?)");
     private static final Pattern SETTING = Pattern.compile("\\[.*]\\s*|(export\\s+)?[^\\s=:]+\\s*=.*");
@@ -34,30 +34,30 @@ public enum Format {
      * unambiguous. A single number, word or sentence is plain text.
      */
     public static Format of(String value) {
-        Format seen = atFirstSight(value);
-        boolean isSo = switch (seen) {
-            case YAML -> isRight(seen, value);
-            case XML -> value.stripLeading().startsWith("<?xml") || isRight(seen, value);
+        Format seen = guess(value);
+        boolean isConfirmed = switch (seen) {
+            case YAML -> isWellFormed(seen, value);
+            case XML -> value.stripLeading().startsWith("<?xml") || isWellFormed(seen, value);
             case JSON, SETTINGS, PLAIN -> true;
         };
-        return isSo ? seen : PLAIN;
+        return isConfirmed ? seen : PLAIN;
     }
 
     /** Guesses the format without parsing YAML or XML. This is fast, but may be wrong about those two. */
-    public static Format atFirstSight(String value) {
+    public static Format guess(String value) {
         String text = value.strip();
         if (text.isEmpty()) {
             return PLAIN;
         }
-        Format like = byFirst(text.charAt(0));
-        boolean isLikeIt = switch (like) {
-            case JSON -> isSurelyJson(text) || isRight(like, value);
+        Format candidate = byFirst(text.charAt(0));
+        boolean isPlausible = switch (candidate) {
+            case JSON -> isDefinitelyJson(text) || isWellFormed(candidate, value);
             case XML -> text.endsWith(">");
             case YAML -> isMostly(YAML_LINE, text);
             case SETTINGS, PLAIN -> false;
         };
-        if (isLikeIt) {
-            return like;
+        if (isPlausible) {
+            return candidate;
         }
         return isMostly(SETTING, text) && !text.startsWith("#!") ? SETTINGS : PLAIN;
     }
@@ -75,13 +75,13 @@ public enum Format {
         }
         char first = text.charAt(0);
         char last = text.charAt(text.length() - 1);
-        boolean isStillLikeIt = switch (before) {
+        boolean isStillPlausible = switch (before) {
             case JSON -> byFirst(first) == JSON || last == '}' || last == ']';
             case XML -> byFirst(first) == XML || last == '>';
             case YAML -> byFirst(first) == JSON || isMostly(YAML_LINE, text);
             case SETTINGS, PLAIN -> false;
         };
-        return isStillLikeIt ? before : PLAIN;
+        return isStillPlausible ? before : PLAIN;
     }
 
     private static Format byFirst(char first) {
@@ -92,14 +92,14 @@ public enum Format {
         };
     }
 
-    private static boolean isSurelyJson(String text) {
+    private static boolean isDefinitelyJson(String text) {
         char last = text.charAt(text.length() - 1);
         return (last == '}' || last == ']')
                 && JSON_START.matcher(text).lookingAt()
                 && !JSON_DIALECT.matcher(text).find();
     }
 
-    private static boolean isRight(Format format, String value) {
+    private static boolean isWellFormed(Format format, String value) {
         return !(Formats.check(format, value) instanceof FormatCheck.Invalid);
     }
 
@@ -109,8 +109,8 @@ public enum Format {
         text.lines()
                 .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
                 .filter(line -> "#;".indexOf(line.charAt(0)) < 0 && !line.startsWith("---"))
-                .limit(LINES_LOOKED_AT)
-                .map(line -> line.substring(0, Math.min(line.length(), CHARACTERS_LOOKED_AT)))
+                .limit(MAX_SAMPLED_LINES)
+                .map(line -> line.substring(0, Math.min(line.length(), MAX_SAMPLED_CHARS)))
                 .forEach(line -> count[pattern.matcher(line).matches() ? 1 : 0]++);
         return count[1] > count[0] && text.indexOf('\n') >= 0;
     }

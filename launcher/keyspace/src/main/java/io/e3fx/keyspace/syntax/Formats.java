@@ -10,10 +10,10 @@ import java.util.Optional;
 public final class Formats {
 
     /** Longer values are neither validated nor reformatted; they are not meant to be read by people. */
-    public static final int MOST_CHARACTERS = 8_000_000;
+    public static final int MAX_CHARACTERS = 8_000_000;
 
     /** The parsers reject deeper nesting, which is unreadable anyway. This bounds recursion. */
-    public static final int DEEPEST = 200;
+    public static final int MAX_DEPTH = 200;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -26,7 +26,7 @@ public final class Formats {
 
     /** Validates the value's syntax. */
     public static FormatCheck check(Format format, String value) {
-        if (value.length() > MOST_CHARACTERS) {
+        if (value.length() > MAX_CHARACTERS) {
             return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);
         }
         return rules(format)
@@ -64,14 +64,14 @@ public final class Formats {
         };
     }
 
-    private static Reformatted reformat(Format format, String value, Layout layout) {
+    private static Reformatted reformat(Format format, String value, Reformatter reformatter) {
         return switch (check(format, value)) {
             case FormatCheck.Valid _ -> {
                 FormatRules rules = rules(format).orElseThrow();
-                yield verified(rules, value, layout.apply(rules, value));
+                yield verified(rules, value, reformatter.apply(rules, value));
             }
             case FormatCheck.Invalid invalid -> new Reformatted.Broken(invalid);
-            case FormatCheck.Unchecked unchecked -> new Reformatted.Refused(unchecked.reason());
+            case FormatCheck.Unchecked unchecked -> new Reformatted.Rejected(unchecked.reason());
         };
     }
 
@@ -83,7 +83,7 @@ public final class Formats {
         String after = framed(value, text);
         return rules.check(after) instanceof FormatCheck.Valid && rules.isSame(value, after)
                 ? new Reformatted.Done(after)
-                : new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE);
+                : new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
     }
 
     /** Applies the original value's byte order mark and line endings to the text. */
@@ -99,7 +99,7 @@ public final class Formats {
                 + (value.contains("\r\n") ? lines.replace("\n", "\r\n") : lines);
     }
 
-    private interface Layout {
+    private interface Reformatter {
         Reformatted apply(FormatRules rules, String validValue);
     }
 }

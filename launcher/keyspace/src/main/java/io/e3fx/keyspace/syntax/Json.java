@@ -11,14 +11,14 @@ import tools.jackson.core.json.JsonFactory;
 /** Validates JSON with Jackson. Reformatting changes only whitespace, so strings and numbers are preserved exactly. */
 final class Json implements FormatRules {
 
-    private static final int LONGEST_NUMBER = 10_000;
+    private static final int MAX_NUMBER_LENGTH = 10_000;
     private static final String INDENT = "  ";
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(Formats.DEEPEST)
-                    .maxStringLength(Formats.MOST_CHARACTERS)
-                    .maxNameLength(Formats.MOST_CHARACTERS)
-                    .maxNumberLength(LONGEST_NUMBER)
+                    .maxNestingDepth(Formats.MAX_DEPTH)
+                    .maxStringLength(Formats.MAX_CHARACTERS)
+                    .maxNameLength(Formats.MAX_CHARACTERS)
+                    .maxNumberLength(MAX_NUMBER_LENGTH)
                     .build())
             .build();
 

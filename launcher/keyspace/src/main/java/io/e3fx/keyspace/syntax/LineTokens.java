@@ -11,7 +11,7 @@ final class LineTokens {
         Tokens tokens = new Tokens(text);
         while (tokens.hasMore()) {
             int start = tokens.at();
-            tokens.skipBlanks();
+            tokens.skipWhitespace();
             int indent = tokens.at() - start;
             yamlLine(tokens);
             if (endsInBlockMark(text, tokens.at())) {
@@ -25,7 +25,7 @@ final class LineTokens {
     private static void yamlLine(Tokens tokens) {
         while (tokens.is("- ")) {
             tokens.take(tokens.at() + 1, Token.Kind.SIGN);
-            tokens.skipBlanks();
+            tokens.skipWhitespace();
         }
         if (tokens.is("---") || tokens.is("...")) {
             tokens.take(tokens.at() + 3, Token.Kind.SIGN);
@@ -41,8 +41,8 @@ final class LineTokens {
     /** Returns the offset of the colon after the name at the current position, or 0 if there is none. */
     private static int endOfName(Tokens tokens, int limit) {
         int end = tokens.at();
-        if (end < limit && (tokens.now() == '"' || tokens.now() == '\'')) {
-            end = tokens.endOfQuoted(tokens.now(), limit);
+        if (end < limit && (tokens.current() == '"' || tokens.current() == '\'')) {
+            end = tokens.endOfQuoted(tokens.current(), limit);
         }
         while (end < limit) {
             char c = tokens.charAt(end);
@@ -63,7 +63,7 @@ final class LineTokens {
         int limit = tokens.endOfLine();
         boolean isAtStart = true;
         while (tokens.hasMore() && tokens.at() < limit) {
-            char c = tokens.now();
+            char c = tokens.current();
             boolean isAfterBlank = tokens.at() == 0 || isBlank(tokens.charAt(tokens.at() - 1));
             if (c == '#' && isAfterBlank) {
                 tokens.take(limit, Token.Kind.COMMENT);
@@ -127,7 +127,7 @@ final class LineTokens {
     static List<Token> settings(String text) {
         Tokens tokens = new Tokens(text);
         while (tokens.hasMore()) {
-            tokens.skipBlanks();
+            tokens.skipWhitespace();
             if (tokens.is("#") || tokens.is(";") || tokens.is("!")) {
                 tokens.take(tokens.endOfLine(), Token.Kind.COMMENT);
             } else if (tokens.is("[")) {

@@ -10,5 +10,5 @@ public sealed interface Reformatted {
     record Broken(FormatCheck.Invalid error) implements Reformatted {}
 
     /** The value was not reformatted, for the given reason. */
-    record Refused(FormatCheck.Reason reason) implements Reformatted {}
+    record Rejected(FormatCheck.Reason reason) implements Reformatted {}
 }

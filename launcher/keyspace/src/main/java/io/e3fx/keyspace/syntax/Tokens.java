@@ -31,15 +31,15 @@ final class Tokens {
         return text.length();
     }
 
-    char charAt(int place) {
-        return text.charAt(place);
+    char charAt(int offset) {
+        return text.charAt(offset);
     }
 
     boolean hasMore() {
         return at < text.length();
     }
 
-    char now() {
+    char current() {
         return text.charAt(at);
     }
 
@@ -51,25 +51,25 @@ final class Tokens {
         at = Math.min(text.length(), at + count);
     }
 
-    void skipTo(int place) {
-        at = Math.clamp(place, at, text.length());
+    void skipTo(int offset) {
+        at = Math.clamp(offset, at, text.length());
     }
 
     /** Rewinds to an offset, which must not be before the end of the last token. */
-    void back(int place) {
-        at = place;
+    void back(int offset) {
+        at = offset;
     }
 
-    void skipBlanks() {
-        while (hasMore() && (now() == ' ' || now() == '\t' || now() == '\r')) {
+    void skipWhitespace() {
+        while (hasMore() && (current() == ' ' || current() == '\t' || current() == '\r')) {
             at++;
         }
     }
 
     /** Returns the offset of the next occurrence of {@code part}, or the end of the text. */
     int find(String part) {
-        int place = text.indexOf(part, at);
-        return place < 0 ? text.length() : place;
+        int offset = text.indexOf(part, at);
+        return offset < 0 ? text.length() : offset;
     }
 
     /**
@@ -85,11 +85,11 @@ final class Tokens {
 
     /** Returns the offset of the character in the current line, or the end of the line. */
     int findInLine(char c) {
-        int place = at;
-        while (place < text.length() && text.charAt(place) != c && text.charAt(place) != '\n') {
-            place++;
+        int offset = at;
+        while (offset < text.length() && text.charAt(offset) != c && text.charAt(offset) != '\n') {
+            offset++;
         }
-        return place;
+        return offset;
     }
 
     void take(int to, Token.Kind kind) {
@@ -102,11 +102,11 @@ final class Tokens {
 
     /** Returns the offset after the closing quote, or {@code limit} if the string is unterminated. */
     int endOfQuoted(char quote, int limit) {
-        int place = at + 1;
-        while (place < limit && text.charAt(place) != quote) {
-            place += text.charAt(place) == '\\' && quote == '"' ? 2 : 1;
+        int offset = at + 1;
+        while (offset < limit && text.charAt(offset) != quote) {
+            offset += text.charAt(offset) == '\\' && quote == '"' ? 2 : 1;
         }
-        return Math.min(limit, place + 1);
+        return Math.min(limit, offset + 1);
     }
 
     /** Consumes a number or keyword up to {@code limit}; skips anything else. */
@@ -139,7 +139,7 @@ final class Tokens {
     static List<Token> json(String text) {
         Tokens tokens = new Tokens(text);
         while (tokens.hasMore()) {
-            char c = tokens.now();
+            char c = tokens.current();
             if (c == '"') {
                 int end = tokens.endOfQuoted('"', tokens.endOfLine());
                 boolean isName = tokens.nextAfter(end) == ':';
@@ -153,8 +153,8 @@ final class Tokens {
         return tokens.found();
     }
 
-    private char nextAfter(int place) {
-        int next = place;
+    private char nextAfter(int offset) {
+        int next = offset;
         while (next < text.length() && Character.isWhitespace(text.charAt(next))) {
             next++;
         }

@@ -25,7 +25,7 @@ final class Xml implements FormatRules {
             while (in.hasNext()) {
                 int event = in.next();
                 depth += event == XMLStreamReader.START_ELEMENT ? 1 : event == XMLStreamReader.END_ELEMENT ? -1 : 0;
-                if (depth > Formats.DEEPEST) {
+                if (depth > Formats.MAX_DEPTH) {
                     return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP);
                 }
             }
@@ -57,12 +57,12 @@ final class Xml implements FormatRules {
 
     @Override
     public Reformatted pretty(String value) {
-        return new Reformatted.Done(laidOut(value, true));
+        return new Reformatted.Done(reformat(value, true));
     }
 
     @Override
     public Reformatted minify(String value) {
-        return new Reformatted.Done(laidOut(value, false));
+        return new Reformatted.Done(reformat(value, false));
     }
 
     @Override
@@ -125,7 +125,7 @@ final class Xml implements FormatRules {
         TEXT
     }
 
-    private static String laidOut(String value, boolean isPretty) {
+    private static String reformat(String value, boolean isPretty) {
         List<Piece> pieces = pieces(value);
         boolean[] isMixed = mixed(pieces);
         StringBuilder out = new StringBuilder(value.length());

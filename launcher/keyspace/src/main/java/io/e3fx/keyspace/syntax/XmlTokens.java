@@ -5,16 +5,16 @@ import java.util.List;
 /** Tokenizes XML. Stateless. */
 final class XmlTokens {
 
-    private static final int LONGEST_ENTITY = 32;
+    private static final int MAX_ENTITY_LENGTH = 32;
 
     private XmlTokens() {}
 
     static List<Token> of(String text) {
         Tokens tokens = new Tokens(text);
         while (tokens.hasMore()) {
-            if (tokens.now() == '&') {
+            if (tokens.current() == '&') {
                 entity(tokens);
-            } else if (tokens.now() == '<') {
+            } else if (tokens.current() == '<') {
                 markup(tokens);
             } else {
                 tokens.skip(1);
@@ -26,7 +26,7 @@ final class XmlTokens {
     /** Limits the lookahead, so that a stray ampersand does not cause a scan of the whole text. */
     private static void entity(Tokens tokens) {
         int end = tokens.at();
-        int limit = Math.min(tokens.length(), end + LONGEST_ENTITY);
+        int limit = Math.min(tokens.length(), end + MAX_ENTITY_LENGTH);
         while (end < limit && tokens.charAt(end) != ';') {
             end++;
         }
@@ -54,8 +54,8 @@ final class XmlTokens {
     }
 
     private static void attributes(Tokens tokens) {
-        while (tokens.hasMore() && tokens.now() != '<') {
-            char c = tokens.now();
+        while (tokens.hasMore() && tokens.current() != '<') {
+            char c = tokens.current();
             if (c == '>') {
                 tokens.take(tokens.at() + 1, Token.Kind.SIGN);
                 return;

@@ -40,7 +40,7 @@ final class Yaml implements FormatRules {
     /**
      * Matches unquoted scalars that some YAML version does not read as strings. For example, 22:22 is a number in 1.1.
      */
-    private static final Pattern NO_TEXT = Pattern.compile(
+    private static final Pattern NON_STRING = Pattern.compile(
             "|~|=|<<|null|true|false|yes|no|on|off|y|n|[-+]?\\.(inf|nan)|[-+]?0[xob][0-9a-f_]*"
                     + "|[-+]?[0-9.][0-9_,]*(:[0-5]?[0-9])*(\\.[0-9_]*)?(e[-+]?[0-9]+)?"
                     + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
@@ -50,7 +50,7 @@ final class Yaml implements FormatRules {
     private static final ImplicitTuple WITHOUT_TAG = new ImplicitTuple(true, true);
 
     /** Longer scalars count as strings, because the regular expression would recurse too deeply on them. */
-    private static final int LONGEST_NUMBER = 100;
+    private static final int MAX_NUMBER_LENGTH = 100;
 
     @Override
     public FormatCheck check(String value) {
@@ -63,7 +63,7 @@ final class Yaml implements FormatRules {
                     return problem.get();
                 }
                 depth += depthChange(event);
-                if (depth > Formats.DEEPEST) {
+                if (depth > Formats.MAX_DEPTH) {
                     return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP);
                 }
             }
@@ -120,7 +120,7 @@ final class Yaml implements FormatRules {
                 .setIndicatorIndent(2)
                 .setIndentWithIndicator(true)
                 .setWidth(WIDTH)
-                .setMaxSimpleKeyLength(LONGEST_NAME)
+                .setMaxSimpleKeyLength(MAX_KEY_LENGTH)
                 .build();
         return emit(events(value, true), settings);
     }
@@ -129,7 +129,7 @@ final class Yaml implements FormatRules {
     public Reformatted minify(String value) {
         DumpSettings settings = DumpSettings.builder()
                 .setWidth(WIDTH)
-                .setMaxSimpleKeyLength(LONGEST_NAME)
+                .setMaxSimpleKeyLength(MAX_KEY_LENGTH)
                 .build();
         return emit(events(value, false).map(Yaml::inOneLine), settings);
     }
@@ -152,7 +152,7 @@ final class Yaml implements FormatRules {
                         FlowStyle.FLOW,
                         start.getStartMark(),
                         start.getEndMark());
-            case ScalarEvent scalar when isNothing(scalar) -> with(scalar, "null", scalar.getScalarStyle());
+            case ScalarEvent scalar when isOmitted(scalar) -> with(scalar, "null", scalar.getScalarStyle());
             case ScalarEvent scalar when isBlock(scalar) -> with(scalar, scalar.getValue(), ScalarStyle.DOUBLE_QUOTED);
             default -> event;
         };
@@ -174,14 +174,14 @@ final class Yaml implements FormatRules {
     }
 
     /** Whether the scalar is an omitted value. */
-    private static boolean isNothing(ScalarEvent scalar) {
+    private static boolean isOmitted(ScalarEvent scalar) {
         return scalar.isPlain()
                 && scalar.getTag().isEmpty()
                 && scalar.getValue().isEmpty();
     }
 
     /** YAML's limit for a key that is on the same line as its value. */
-    private static final int LONGEST_NAME = 1024;
+    private static final int MAX_KEY_LENGTH = 1024;
 
     private static Reformatted emit(Stream<Event> events, DumpSettings settings) {
         StringBuilder out = new StringBuilder();
@@ -201,15 +201,15 @@ final class Yaml implements FormatRules {
             events.forEach(emitter::emit);
             return new Reformatted.Done(out.toString());
         } catch (YamlEngineException _) {
-            return new Reformatted.Refused(FormatCheck.Reason.WOULD_CHANGE);
+            return new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
         }
     }
 
     @Override
     public boolean isSame(String value, String other) {
         try {
-            Iterator<Event> events = counted(value);
-            Iterator<Event> others = counted(other);
+            Iterator<Event> events = significantEvents(value);
+            Iterator<Event> others = significantEvents(other);
             while (events.hasNext() && others.hasNext()) {
                 if (!isSame(events.next(), others.next())) {
                     return false;
@@ -223,7 +223,7 @@ final class Yaml implements FormatRules {
     }
 
     /** Returns all events except blank lines. */
-    private static Iterator<Event> counted(String value) {
+    private static Iterator<Event> significantEvents(String value) {
         return events(value, true)
                 .filter(event ->
                         !(event instanceof CommentEvent comment) || comment.getCommentType() != CommentType.BLANK_LINE)
@@ -249,7 +249,7 @@ final class Yaml implements FormatRules {
     }
 
     private static boolean isSame(ScalarEvent scalar, ScalarEvent other) {
-        if (isNothing(scalar) || isNothing(other)) {
+        if (isOmitted(scalar) || isOmitted(other)) {
             return isNull(scalar) && isNull(other);
         }
         return scalar.getTag().equals(other.getTag())
@@ -258,24 +258,24 @@ final class Yaml implements FormatRules {
     }
 
     private static boolean isNull(ScalarEvent scalar) {
-        return isNothing(scalar) || (scalar.isPlain() && scalar.getValue().equals("null"));
+        return isOmitted(scalar) || (scalar.isPlain() && scalar.getValue().equals("null"));
     }
 
     /** Whether every YAML version reads this as a string, quoted or not. */
     private static boolean isText(String value) {
-        return value.length() > LONGEST_NUMBER || !NO_TEXT.matcher(value).matches();
+        return value.length() > MAX_NUMBER_LENGTH || !NON_STRING.matcher(value).matches();
     }
 
     private static Stream<Event> events(String value, boolean withComments) {
         return StreamSupport.stream(parse(value, withComments).spliterator(), false)
-                .map(Yaml::asReadElsewhere);
+                .map(Yaml::normalize);
     }
 
     /**
      * Removes the line break that this parser, unlike others, appends to a block scalar when the input ends without
      * one. That is the only case in which a block scalar ends at a column other than 0.
      */
-    private static Event asReadElsewhere(Event event) {
+    private static Event normalize(Event event) {
         if (!(event instanceof ScalarEvent scalar)) {
             return event;
         }
@@ -289,7 +289,7 @@ final class Yaml implements FormatRules {
     private static Iterable<Event> parse(String value, boolean withComments) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel("value")
-                .setCodePointLimit(Formats.MOST_CHARACTERS)
+                .setCodePointLimit(Formats.MAX_CHARACTERS)
                 .setParseComments(withComments)
                 .build();
         return new Parse(settings).parseString(value);

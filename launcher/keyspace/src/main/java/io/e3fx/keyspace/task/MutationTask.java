@@ -107,7 +107,7 @@ public final class MutationTask {
     /** Reports why a step was not done. */
     public synchronized void fail(TaskFailure failure) {
         failures.add(failure);
-        isStopped |= failure.endsAll();
+        isStopped |= failure.isFatal();
     }
 
     /** Counts a step as done. */

@@ -3,7 +3,7 @@ package io.e3fx.keyspace.task;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.util.Optional;
 
 /** The reason why a task left a key unchanged. Immutable. */
@@ -56,7 +56,7 @@ public sealed interface TaskFailure {
     record HiddenRemain(Key key) implements TaskFailure {}
 
     /** The key expired before it was processed. */
-    record RanOut(Key key) implements TaskFailure {}
+    record Expired(Key key) implements TaskFailure {}
 
     /** The key has a lease whose TTL could not be read. */
     record UnknownTtl(Key key) implements TaskFailure {}
@@ -68,7 +68,7 @@ public sealed interface TaskFailure {
     record LostBytes(Key key) implements TaskFailure {}
 
     /** The change cannot be undone. */
-    record Impossible(Key key, UndoRefusal refusal) implements TaskFailure {}
+    record Impossible(Key key, UndoRejection rejection) implements TaskFailure {}
 
     /** The cluster rejected the request or was unreachable. */
     record Failed(Key key, EtcdException failure) implements TaskFailure {}
@@ -79,14 +79,14 @@ public sealed interface TaskFailure {
     /**
      * Whether the remaining keys would fail too, for example because the cluster is unreachable or its ID has changed.
      */
-    default boolean endsAll() {
+    default boolean isFatal() {
         return switch (this) {
-            case Failed(var _, EtcdException failure) -> !(failure instanceof RefusedException);
+            case Failed(var _, EtcdException failure) -> !(failure instanceof RejectedException);
             case Changed _,
                     Exists _,
                     Blocked _,
                     HiddenRemain _,
-                    RanOut _,
+                    Expired _,
                     UnknownTtl _,
                     Permanent _,
                     LostBytes _,

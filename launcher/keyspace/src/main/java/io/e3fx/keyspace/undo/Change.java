@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.NodeWrites;
 import io.e3fx.launcher.client.Action;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param before the previous state; absent if the key did not exist
  * @param after the new state; absent if the key was deleted
  * @param modRevision the revision of the change; 0 if unknown
- * @param refusal why the change cannot be undone; absent if it can
+ * @param rejection why the change cannot be undone; absent if it can
  */
 public record Change(
         Instant at,
@@ -31,7 +31,7 @@ public record Change(
         Optional<KeyNode> before,
         Optional<KeyNode> after,
         long modRevision,
-        Optional<UndoRefusal> refusal) {
+        Optional<UndoRejection> rejection) {
 
     /** The kind of change, as shown to the user. */
     public enum Kind {
@@ -46,7 +46,7 @@ public record Change(
 
     public Kind kind() {
         if (before.isEmpty() && after.isEmpty()) {
-            if (refusal.equals(Optional.of(UndoRefusal.OUTCOME_UNKNOWN))) {
+            if (rejection.equals(Optional.of(UndoRejection.OUTCOME_UNKNOWN))) {
                 return Kind.UNANSWERED;
             }
             return action.isRemoval() ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
@@ -74,13 +74,13 @@ public record Change(
                 event.prevNode(),
                 isRemoval ? Optional.empty() : Optional.of(event.node()),
                 event.node().modRevision(),
-                isOtherKind ? Optional.of(UndoRefusal.OTHER_KIND) : Optional.empty());
+                isOtherKind ? Optional.of(UndoRejection.OTHER_KIND) : Optional.empty());
     }
 
     /** Creates the changes of a recursive v2 delete. */
     static List<Change> removed(Event event, DirectoryCapture captured, Instant at) {
-        if (captured.refusal().isPresent()) {
-            return List.of(of(event, at).withRefusal(captured.refusal().get()));
+        if (captured.rejection().isPresent()) {
+            return List.of(of(event, at).withRejection(captured.rejection().get()));
         }
         return captured.nodes().stream()
                 .map(node -> new Change(
@@ -102,7 +102,7 @@ public record Change(
     /** Creates the change for a raw request whose outcome is unknown. */
     static Change unknown(Action action, Key key, Instant at) {
         return new Change(
-                at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRefusal.OUTCOME_UNKNOWN));
+                at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
     }
 
     /** Returns the write that reproduces this change from the previous state; absent if neither state is known. */
@@ -133,8 +133,8 @@ public record Change(
         return target(direction).isPresent() ? KeyTally.Effect.CREATE : KeyTally.Effect.DELETE;
     }
 
-    Change withRefusal(UndoRefusal why) {
-        return new Change(at, action, key, before, after, modRevision, Optional.of(why));
+    Change withRejection(UndoRejection reason) {
+        return new Change(at, action, key, before, after, modRevision, Optional.of(reason));
     }
 
     /** Estimates memory use as the size of the key and both values, in bytes. */

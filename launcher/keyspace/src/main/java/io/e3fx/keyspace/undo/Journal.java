@@ -51,8 +51,8 @@ public final class Journal {
 
     /** Returns the entry with the given number, unless it has been evicted. */
     public Optional<JournalEntry> entry(long number) {
-        int place = place(number);
-        return place < 0 ? Optional.empty() : Optional.of(entries.get(place));
+        int position = position(number);
+        return position < 0 ? Optional.empty() : Optional.of(entries.get(position));
     }
 
     /** Returns the newest entry with a change that is still applied and has not failed to undo. */
@@ -71,17 +71,17 @@ public final class Journal {
     }
 
     /** Returns the node that undo or redo wrote to restore a past state, or the given node if it was never restored. */
-    public KeyNode current(KeyNode once) {
-        KeyNode now = restored.get(NodeVersion.of(once));
-        return now == null ? once : now;
+    public KeyNode current(KeyNode past) {
+        KeyNode now = restored.get(NodeVersion.of(past));
+        return now == null ? past : now;
     }
 
     /** Appends changes to an entry, creating the entry if necessary, and clears the redo stack. */
     Journal record(long number, TaskLabel label, List<JournalEntry.Item> done) {
-        int place = place(number);
+        int position = position(number);
         PVector<JournalEntry> next;
-        if (place >= 0) {
-            next = entries.with(place, entries.get(place).plus(done));
+        if (position >= 0) {
+            next = entries.with(position, entries.get(position).plus(done));
         } else {
             int at = entries.size();
             while (at > 0 && entries.get(at - 1).number() > number) {
@@ -94,58 +94,58 @@ public final class Journal {
     }
 
     /** Records that a change was undone or redone. {@code now} is the resulting node, absent after a delete. */
-    Journal taken(long number, int item, Direction direction, Optional<KeyNode> now) {
-        int place = place(number);
-        if (place < 0) {
+    Journal markApplied(long number, int item, Direction direction, Optional<KeyNode> now) {
+        int position = position(number);
+        if (position < 0) {
             return this;
         }
-        Change change = entries.get(place).items().get(item).change();
-        Optional<KeyNode> once = change.target(direction);
+        Change change = entries.get(position).items().get(item).change();
+        Optional<KeyNode> past = change.target(direction);
         PMap<NodeVersion, KeyNode> versions =
-                once.isPresent() && now.isPresent() ? restored.plus(NodeVersion.of(once.get()), now.get()) : restored;
+                past.isPresent() && now.isPresent() ? restored.plus(NodeVersion.of(past.get()), now.get()) : restored;
         JournalEntry.State state = direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
-        JournalEntry entry = entries.get(place).with(item, state);
+        JournalEntry entry = entries.get(position).with(item, state);
         PVector<Long> stack = undone.minus((Object) number);
         return new Journal(
                 limits,
-                entries.with(place, entry),
+                entries.with(position, entry),
                 entry.hasAny(JournalEntry.State.UNDONE) ? stack.plus(number) : stack,
                 versions,
                 characters);
     }
 
     /** Records that the given items could not be undone or redone. */
-    Journal refused(long number, List<Integer> items, Direction direction) {
-        int place = place(number);
-        if (place < 0 || items.isEmpty()) {
+    Journal markRejected(long number, List<Integer> items, Direction direction) {
+        int position = position(number);
+        if (position < 0 || items.isEmpty()) {
             return this;
         }
         if (direction == Direction.REDO) {
             return new Journal(limits, entries, undone.minus((Object) number), restored, characters);
         }
-        JournalEntry entry = entries.get(place);
+        JournalEntry entry = entries.get(position);
         for (int item : items) {
             entry = entry.with(item, JournalEntry.State.REFUSED);
         }
-        return new Journal(limits, entries.with(place, entry), undone, restored, characters);
+        return new Journal(limits, entries.with(position, entry), undone, restored, characters);
     }
 
     private Journal trimmed() {
-        PVector<JournalEntry> kept = entries;
+        PVector<JournalEntry> retained = entries;
         PVector<Long> stack = undone;
         PMap<NodeVersion, KeyNode> versions = restored;
         long size = characters;
-        while (kept.size() > 1 && (kept.size() > limits.maxEntries() || size > limits.maxCharacters())) {
-            JournalEntry oldest = kept.getFirst();
+        while (retained.size() > 1 && (retained.size() > limits.maxEntries() || size > limits.maxCharacters())) {
+            JournalEntry oldest = retained.getFirst();
             for (JournalEntry.Item item : oldest.items()) {
                 size -= item.change().size();
                 versions = without(versions, item.change().before());
                 versions = without(versions, item.change().after());
             }
             stack = stack.minus((Object) oldest.number());
-            kept = kept.minus(0);
+            retained = retained.minus(0);
         }
-        return new Journal(limits, kept, stack, versions, size);
+        return new Journal(limits, retained, stack, versions, size);
     }
 
     private static PMap<NodeVersion, KeyNode> without(PMap<NodeVersion, KeyNode> versions, Optional<KeyNode> node) {
@@ -153,7 +153,7 @@ public final class Journal {
     }
 
     /** Uses binary search, since entries are sorted by number. Returns -1 if there is no such entry. */
-    private int place(long number) {
+    private int position(long number) {
         int low = 0;
         int high = entries.size() - 1;
         while (low <= high) {

@@ -13,9 +13,9 @@ import org.pcollections.TreePVector;
  * @param number increases with each entry
  * @param items the changes in the order in which they were applied; never empty
  * @param undoneCount the number of items that are {@link State#UNDONE}
- * @param refusedCount the number of items that are {@link State#REFUSED}
+ * @param rejectedCount the number of items that are {@link State#REFUSED}
  */
-public record JournalEntry(long number, TaskLabel label, PVector<Item> items, int undoneCount, int refusedCount) {
+public record JournalEntry(long number, TaskLabel label, PVector<Item> items, int undoneCount, int rejectedCount) {
 
     public enum State {
         DONE,
@@ -27,12 +27,12 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
     /**
      * A change and its undo state.
      *
-     * @param group a positive number shared by changes that must be undone together, or {@link #ALONE}
+     * @param group a positive number shared by changes that must be undone together, or {@link #NO_GROUP}
      */
     public record Item(Change change, long group, State state) {
 
         /** The group of a change that depends on no other. */
-        static final long ALONE = 0;
+        static final long NO_GROUP = 0;
     }
 
     public JournalEntry {
@@ -46,7 +46,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
     }
 
     JournalEntry plus(List<Item> done) {
-        return new JournalEntry(number, label, items.plusAll(done), undoneCount, refusedCount);
+        return new JournalEntry(number, label, items.plusAll(done), undoneCount, rejectedCount);
     }
 
     JournalEntry with(int index, State state) {
@@ -56,7 +56,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
                 label,
                 items.with(index, new Item(item.change(), item.group(), state)),
                 undoneCount + difference(State.UNDONE, item.state(), state),
-                refusedCount + difference(State.REFUSED, item.state(), state));
+                rejectedCount + difference(State.REFUSED, item.state(), state));
     }
 
     private static int difference(State counted, State before, State after) {
@@ -84,9 +84,9 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
     /** Whether one of its changes has this state. */
     public boolean hasAny(State state) {
         return switch (state) {
-            case DONE -> undoneCount + refusedCount < items.size();
+            case DONE -> undoneCount + rejectedCount < items.size();
             case UNDONE -> undoneCount > 0;
-            case REFUSED -> refusedCount > 0;
+            case REFUSED -> rejectedCount > 0;
         };
     }
 

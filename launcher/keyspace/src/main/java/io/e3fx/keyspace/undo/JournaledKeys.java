@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.keyspace.task.TaskLabel;
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
 import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.launcher.client.Action;
@@ -56,7 +56,7 @@ public final class JournaledKeys implements KeyAccess {
     private record Target(long number, TaskLabel label) {}
 
     private final KeyAccess keys;
-    private final JournalKeeper keeper;
+    private final JournalHolder journalHolder;
     private final JournalLimits limits;
     private final Scheduler clock;
     private final Consumer<? super Event> silent;
@@ -74,13 +74,13 @@ public final class JournaledKeys implements KeyAccess {
      */
     public JournaledKeys(
             KeyAccess keys,
-            JournalKeeper keeper,
+            JournalHolder journalHolder,
             JournalLimits limits,
             Scheduler clock,
             Consumer<? super Event> silent,
             OwnWrites own) {
         this.keys = keys;
-        this.keeper = keeper;
+        this.journalHolder = journalHolder;
         this.limits = limits;
         this.clock = clock;
         this.silent = silent;
@@ -90,7 +90,7 @@ public final class JournaledKeys implements KeyAccess {
 
     private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target) {
         this.keys = keys;
-        this.keeper = base.keeper;
+        this.journalHolder = base.journalHolder;
         this.limits = base.limits;
         this.clock = base.clock;
         this.silent = base.silent;
@@ -140,13 +140,13 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public JournaledKeys persistent(BooleanSupplier isCancelled) {
-        return new JournaledKeys(this, keys.persistent(isCancelled), target);
+    public JournaledKeys withRetries(BooleanSupplier isCancelled) {
+        return new JournaledKeys(this, keys.withRetries(isCancelled), target);
     }
 
     /** Returns a view of these keys that records all its writes as one journal entry. */
-    public JournaledKeys together(TaskLabel label) {
-        return new JournaledKeys(this, keys, Optional.of(new Target(keeper.nextNumber(), label)));
+    public JournaledKeys asOneEntry(TaskLabel label) {
+        return new JournaledKeys(this, keys, Optional.of(new Target(journalHolder.nextNumber(), label)));
     }
 
     /** Returns a view of these keys for undo and redo, which update an entry instead of adding one. */
@@ -154,20 +154,20 @@ public final class JournaledKeys implements KeyAccess {
         return new JournaledKeys(this, keys, Optional.of(new Target(UNRECORDED, new TaskLabel(activity, ""))));
     }
 
-    /** The entry number of a view from {@link #together}. The entry exists only after the first write. */
+    /** The entry number of a view from {@link #asOneEntry}. The entry exists only after the first write. */
     public long number() {
         return target.orElseThrow().number();
     }
 
     /** Whether the journal has this entry, and at least part of it can be undone. */
     public boolean isUndoable(long number) {
-        return keeper.journal().entry(number).stream()
+        return journalHolder.journal().entry(number).stream()
                 .flatMap(entry -> entry.items().stream())
-                .anyMatch(item -> item.change().refusal().isEmpty());
+                .anyMatch(item -> item.change().rejection().isEmpty());
     }
 
-    JournalKeeper keeper() {
-        return keeper;
+    JournalHolder journalHolder() {
+        return journalHolder;
     }
 
     Scheduler clock() {
@@ -233,7 +233,7 @@ public final class JournaledKeys implements KeyAccess {
         silent.accept(event);
         Change change = Change.of(event, clock.instant());
         recordRequest(List.of(
-                change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRefusal(UndoRefusal.UNREAD) : change));
+                change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRejection(UndoRejection.UNREAD) : change));
     }
 
     /** A transaction with a put may have moved a value, so it is undone as a whole or not at all. */
@@ -245,9 +245,9 @@ public final class JournaledKeys implements KeyAccess {
                 && changes.stream().anyMatch(change -> change.after().isPresent());
         String subject = changes.getFirst().key() + (changes.size() > 1 ? ", \u2026" : "");
         record(
-                keeper.nextNumber(),
+                journalHolder.nextNumber(),
                 new TaskLabel(TaskLabel.Activity.REQUEST, subject),
-                items(changes, isAtomic ? keeper.nextGroups(1) : Item.ALONE));
+                items(changes, isAtomic ? journalHolder.nextGroups(1) : Item.NO_GROUP));
     }
 
     private List<Change> changes(Changes changes, long revision) {
@@ -263,13 +263,13 @@ public final class JournaledKeys implements KeyAccess {
                         Optional.empty(),
                         Optional.empty(),
                         revision,
-                        Optional.of(isTooLarge ? UndoRefusal.TOO_LARGE : UndoRefusal.UNREAD)));
+                        Optional.of(isTooLarge ? UndoRejection.TOO_LARGE : UndoRejection.UNREAD)));
         };
     }
 
     private void record(long number, TaskLabel label, List<Item> items) {
         if (!items.isEmpty()) {
-            keeper.update(journal -> journal.record(number, label, items));
+            journalHolder.update(journal -> journal.record(number, label, items));
         }
     }
 
@@ -290,10 +290,10 @@ public final class JournaledKeys implements KeyAccess {
         Recorder(Mutation mutation, Mutation.Listener next) {
             Key first = mutation.groups().getFirst().writes().getFirst().key();
             this.entry = target.orElseGet(
-                    () -> new Target(keeper.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
+                    () -> new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
             this.mutation = mutation;
             this.next = next;
-            this.firstGroup = keeper.nextGroups(mutation.groups().size());
+            this.firstGroup = journalHolder.nextGroups(mutation.groups().size());
         }
 
         @Override
@@ -316,7 +316,7 @@ public final class JournaledKeys implements KeyAccess {
                             mutation.groups().get(step.groupIndex()).writes().size() == 1;
                     items.addAll(items(
                             changesOf(step.write(), step.outcome()),
-                            isAlone ? Item.ALONE : firstGroup + step.groupIndex()));
+                            isAlone ? Item.NO_GROUP : firstGroup + step.groupIndex()));
                 }
             }
             record(entry.number(), entry.label(), items);

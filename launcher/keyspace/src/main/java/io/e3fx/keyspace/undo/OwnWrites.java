@@ -14,19 +14,19 @@ import java.util.Optional;
 public final class OwnWrites {
 
     /** The most keys that one copy or delete may write. A draft is notified of a change long before it is evicted. */
-    static final int MOST = 10_000;
+    static final int MAX_ENTRIES = 10_000;
 
     private record Written(Key key, TaskLabel.Activity activity) {}
 
-    private final int most;
+    private final int maxEntries;
     private final Map<Long, Written> newest = new LinkedHashMap<>();
 
     public OwnWrites() {
-        this(MOST);
+        this(MAX_ENTRIES);
     }
 
-    OwnWrites(int most) {
-        this.most = most;
+    OwnWrites(int maxEntries) {
+        this.maxEntries = maxEntries;
     }
 
     /** Records the response to a write. */
@@ -41,7 +41,7 @@ public final class OwnWrites {
 
     private synchronized void note(long index, Written written) {
         newest.put(index, written);
-        if (newest.size() > most) {
+        if (newest.size() > maxEntries) {
             newest.remove(newest.keySet().iterator().next());
         }
     }

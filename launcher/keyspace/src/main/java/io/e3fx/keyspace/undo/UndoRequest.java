@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.NodeWrites;
 import io.e3fx.launcher.client.Bytes;
 import io.e3fx.launcher.client.Guard;
@@ -28,28 +28,28 @@ sealed interface UndoRequest {
     Duration ROUNDING = Duration.ofSeconds(2);
 
     /** The change cannot be undone or redone. */
-    record Impossible(UndoRefusal refusal) implements UndoRequest {}
+    record Impossible(UndoRejection rejection) implements UndoRequest {}
 
     /** Returns the request that undoes or redoes a change, given the current journal. */
     static UndoRequest of(Change change, Journal.Direction direction, Journal journal, Instant now) {
-        if (change.refusal().isPresent()) {
-            return new Impossible(change.refusal().get());
+        if (change.rejection().isPresent()) {
+            return new Impossible(change.rejection().get());
         }
         boolean isUndo = direction == Journal.Direction.UNDO;
         Optional<KeyNode> from = isUndo ? change.after() : change.before();
         Optional<KeyNode> to = isUndo ? change.before() : change.after();
         if (to.isEmpty()) {
             return from.isEmpty()
-                    ? new Impossible(UndoRefusal.OUTCOME_UNKNOWN)
+                    ? new Impossible(UndoRejection.OUTCOME_UNKNOWN)
                     : new Send(NodeWrites.delete(journal.current(from.get())));
         }
         Duration since = Duration.between(change.at(), now);
-        if (from.isPresent() && isOnlyValueOther(from.get(), to.get())) {
-            return keepTime(journal.current(from.get()), to.get(), since);
+        if (from.isPresent() && preservesTtl(from.get(), to.get())) {
+            return keepTtl(journal.current(from.get()), to.get(), since);
         }
         Optional<Ttl> ttl = timeLeft(to.get(), since);
         if (ttl.isEmpty()) {
-            return new Impossible(UndoRefusal.EXPIRED);
+            return new Impossible(UndoRejection.EXPIRED);
         }
         return from.isEmpty()
                 ? new Send(NodeWrites.create(to.get(), ttl.get()))
@@ -57,7 +57,7 @@ sealed interface UndoRequest {
     }
 
     /** Whether the key has a lease or TTL that the change preserved. */
-    private static boolean isOnlyValueOther(KeyNode from, KeyNode to) {
+    private static boolean preservesTtl(KeyNode from, KeyNode to) {
         if (from.lease() != 0 || to.lease() != 0) {
             return from.lease() == to.lease();
         }
@@ -73,7 +73,7 @@ sealed interface UndoRequest {
     /**
      * A v3 key keeps its lease, which may have been renewed, so the recorded TTL does not show whether it has expired.
      */
-    private static UndoRequest keepTime(KeyNode from, KeyNode to, Duration since) {
+    private static UndoRequest keepTtl(KeyNode from, KeyNode to, Duration since) {
         long left = to.ttl().orElse(Duration.ZERO).minus(since).toSeconds();
         return new Send(new Write.Put(
                 to.key(),

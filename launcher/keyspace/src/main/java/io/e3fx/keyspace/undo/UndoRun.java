@@ -6,7 +6,7 @@ import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.v2.NodeVersion;
 import io.e3fx.keyspace.v2.NodeWrites;
@@ -42,7 +42,7 @@ public final class UndoRun implements Job {
     private final Direction direction;
 
     /** The indexes of the items that were undone or redone. */
-    private final Set<Integer> taken = new HashSet<>();
+    private final Set<Integer> completed = new HashSet<>();
 
     public UndoRun(JournaledKeys keys, JournalEntry entry, Direction direction) {
         this.keys = keys;
@@ -51,9 +51,9 @@ public final class UndoRun implements Job {
     }
 
     /** Returns the keys whose restored value would contain replacement characters instead of the original bytes. */
-    public static List<Key> damaged(JournalEntry entry, Direction direction) {
+    public static List<Key> corrupt(JournalEntry entry, Direction direction) {
         return entry.items().stream()
-                .filter(item -> isToBeTaken(item, direction))
+                .filter(item -> isPending(item, direction))
                 .map(JournalEntry.Item::change)
                 .filter(change -> change.target(direction)
                         .flatMap(KeyNode::value)
@@ -69,7 +69,7 @@ public final class UndoRun implements Job {
         return groups(entry, direction).stream()
                 .map(group -> group.stream()
                         .map(item -> entry.items().get(item).change())
-                        .filter(change -> change.refusal().isEmpty())
+                        .filter(change -> change.rejection().isEmpty())
                         .map(change -> KeyTally.of(change.effect(direction), 1))
                         .reduce(KeyTally.NONE, KeyTally::and)
                         .asGroup())
@@ -100,9 +100,9 @@ public final class UndoRun implements Job {
         if (report.end() == TaskReport.End.COMPLETE) {
             List<Integer> left = groups.stream()
                     .flatMap(List::stream)
-                    .filter(item -> !taken.contains(item))
+                    .filter(item -> !completed.contains(item))
                     .toList();
-            keys.keeper().update(journal -> journal.refused(entry.number(), left, direction));
+            keys.journalHolder().update(journal -> journal.markRejected(entry.number(), left, direction));
         }
         return report;
     }
@@ -110,13 +110,13 @@ public final class UndoRun implements Job {
     /** The indexes of the items by group; for undo the last change is first. */
     private static Collection<List<Integer>> groups(JournalEntry entry, Direction direction) {
         List<Integer> items = IntStream.range(0, entry.items().size())
-                .filter(item -> isToBeTaken(entry.items().get(item), direction))
+                .filter(item -> isPending(entry.items().get(item), direction))
                 .boxed()
                 .toList();
         Map<Long, List<Integer>> groups = new LinkedHashMap<>();
         for (int item : direction == Direction.UNDO ? items.reversed() : items) {
             long group = entry.items().get(item).group();
-            groups.computeIfAbsent(group == JournalEntry.Item.ALONE ? -1L - item : group, _ -> new ArrayList<>())
+            groups.computeIfAbsent(group == JournalEntry.Item.NO_GROUP ? -1L - item : group, _ -> new ArrayList<>())
                     .add(item);
         }
         return groups.values();
@@ -135,7 +135,7 @@ public final class UndoRun implements Job {
                 groups,
                 Map.of(),
                 failed -> task.fail(failure(change(item(items, failed)), failed)),
-                applied -> keys.keeper().update(journal -> taken(journal, items, applied)));
+                applied -> keys.journalHolder().update(journal -> completed(journal, items, applied)));
     }
 
     /** Returns the writes of a group. If any of them is impossible, reports the failure and returns empty. */
@@ -144,7 +144,7 @@ public final class UndoRun implements Job {
         for (int item : group) {
             Change change = change(item);
             UndoRequest request = UndoRequest.of(
-                    change, direction, keys.keeper().journal(), keys.clock().instant());
+                    change, direction, keys.journalHolder().journal(), keys.clock().instant());
             switch (request) {
                 case UndoRequest.Send(Write write) -> writes.add(write);
                 case UndoRequest.SendIfSame(Write write, KeyNode expected) -> {
@@ -155,13 +155,13 @@ public final class UndoRun implements Job {
                     }
                     writes.add(write);
                 }
-                case UndoRequest.Impossible(UndoRefusal refusal) -> {
-                    task.skip(new TaskFailure.Impossible(change.key(), refusal));
-                    if (refusal == UndoRefusal.OUTCOME_UNKNOWN) {
+                case UndoRequest.Impossible(UndoRejection rejection) -> {
+                    task.skip(new TaskFailure.Impossible(change.key(), rejection));
+                    if (rejection == UndoRejection.OUTCOME_UNKNOWN) {
                         group.stream()
                                 .filter(other -> other != item)
                                 .forEach(other -> task.skip(
-                                        new TaskFailure.Impossible(change(other).key(), UndoRefusal.ONLY_COPY)));
+                                        new TaskFailure.Impossible(change(other).key(), UndoRejection.ONLY_COPY)));
                     }
                     return Optional.empty();
                 }
@@ -181,13 +181,13 @@ public final class UndoRun implements Job {
         }
     }
 
-    private Journal taken(Journal journal, List<List<Integer>> items, List<Mutation.Step> applied) {
+    private Journal completed(Journal journal, List<List<Integer>> items, List<Mutation.Step> applied) {
         Journal next = journal;
         for (Mutation.Step write : applied) {
             Event event = ((WriteOutcome.Applied) write.outcome()).event();
             int item = item(items, write);
-            taken.add(item);
-            next = next.taken(
+            completed.add(item);
+            next = next.markApplied(
                     entry.number(),
                     item,
                     direction,
@@ -201,7 +201,7 @@ public final class UndoRun implements Job {
             return changed(change, conflict.current());
         }
         if (failed.outcome().isLeaseGone()) {
-            return new TaskFailure.Impossible(change.key(), UndoRefusal.EXPIRED);
+            return new TaskFailure.Impossible(change.key(), UndoRejection.EXPIRED);
         }
         if (!NodeWrites.isOccupied(failed.outcome())) {
             return NodeWrites.failure(failed, change.target(direction));
@@ -239,7 +239,7 @@ public final class UndoRun implements Job {
         return entry.items().get(item).change();
     }
 
-    private static boolean isToBeTaken(JournalEntry.Item item, Direction direction) {
+    private static boolean isPending(JournalEntry.Item item, Direction direction) {
         return (direction == Direction.UNDO) != (item.state() == JournalEntry.State.UNDONE);
     }
 }

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.keyspace.task.UndoRefusal;
+import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyAccess;
@@ -14,10 +14,10 @@ import java.util.Optional;
  * The contents of a v2 directory, read before it is deleted because v2 has no past revisions. Immutable.
  *
  * @param nodes children before their parents, so that undo, which runs backwards, creates a directory first
- * @param refusal why the contents are unknown
+ * @param rejection why the contents are unknown
  */
-public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRefusal> refusal) {
-    public static final DirectoryCapture UNREAD = new DirectoryCapture(List.of(), Optional.of(UndoRefusal.UNREAD));
+public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> rejection) {
+    public static final DirectoryCapture UNREAD = new DirectoryCapture(List.of(), Optional.of(UndoRejection.UNREAD));
 
     public DirectoryCapture {
         nodes = List.copyOf(nodes);
@@ -29,7 +29,7 @@ public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRefusal> refusa
             return new DirectoryCapture(
                     Subtree.read(keys, directory, bounds, _ -> {}).nodes().reversed(), Optional.empty());
         } catch (TooLargeException _) {
-            return new DirectoryCapture(List.of(), Optional.of(UndoRefusal.TOO_LARGE));
+            return new DirectoryCapture(List.of(), Optional.of(UndoRejection.TOO_LARGE));
         } catch (EtcdException _) {
             return UNREAD;
         } catch (InterruptedException _) {

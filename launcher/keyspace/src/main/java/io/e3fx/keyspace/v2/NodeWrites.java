@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.Guard;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.WriteOutcome;
@@ -61,7 +61,7 @@ public final class NodeWrites {
     }
 
     private static int errorCode(WriteOutcome outcome) {
-        return outcome instanceof WriteOutcome.Rejected(RefusedException rejected)
+        return outcome instanceof WriteOutcome.Rejected(RejectedException rejected)
                 ? rejected.error().errorCode().orElse(0)
                 : 0;
     }

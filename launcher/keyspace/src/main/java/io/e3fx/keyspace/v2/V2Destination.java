@@ -2,7 +2,7 @@ package io.e3fx.keyspace.v2;
 
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.Place;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanTree;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
@@ -13,7 +13,7 @@ import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Subtree;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.v2.DirectoryWrite;
@@ -54,7 +54,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 .filter(item -> !(item.source().isDirectoryMarker()
                         && item.source().key().isOwn()))
                 .map(item -> item.source().isDirectoryMarker()
-                        ? new PlanItem(KeyNode.directory(item.source().key()), item.target(), Place.FREE)
+                        ? new PlanItem(KeyNode.directory(item.source().key()), item.target(), TargetState.FREE)
                         : item)
                 .toList());
     }
@@ -83,7 +83,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
     private Optional<KeyNode> list(Key path, Listing listing) throws EtcdException, InterruptedException {
         try {
             return keys.list(path, listing).node();
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             EtcdError error = rejected.error();
             Key above = Key.of(error.cause().orElse(""));
             // Other rejections are reported when the target is written.
@@ -117,7 +117,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         if (current.isDirectory() != item.source().isDirectory()) {
             return item.blocked(current.isDirectory() ? Blocked.Reason.DIRECTORY : Blocked.Reason.KEY);
         }
-        return current.isDirectory() ? new PlanItem(item.source(), target, Place.MERGED) : item.takenBy(current);
+        return current.isDirectory() ? new PlanItem(item.source(), target, TargetState.MERGED) : item.takenBy(current);
     }
 
     @Override
@@ -127,8 +127,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     @Override
     public List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip) {
-        Predicate<PlanItem> isPossible = item -> item.place() == Place.MERGED
-                || (item.place() == Place.FREE
+        Predicate<PlanItem> isPossible = item -> item.place() == TargetState.MERGED
+                || (item.place() == TargetState.FREE
                         && puts.ttl().apply(item.source()).isPresent());
         List<PlanItem> possible = directories.stream().filter(isPossible).toList();
         List<PlanItem> skipped =
@@ -138,18 +138,18 @@ public record V2Destination(KeyAccess keys) implements Destination {
         // A directory is not reported in addition to its contents.
         skipped.stream()
                 .filter(isWhole)
-                .forEach(item -> item.obstacle()
+                .forEach(item -> item.blocker()
                         .ifPresentOrElse(
                                 skip,
                                 () -> skip.accept(
-                                        new TaskFailure.RanOut(item.source().key()))));
+                                        new TaskFailure.Expired(item.source().key()))));
         // A directory is not created if all of its contents are skipped.
         Set<Key> needed =
                 ancestors(Stream.concat(puts.sent().stream(), possible.stream()).filter(isWhole));
         List<Step> steps = new ArrayList<>();
         for (PlanItem item : possible) {
             List<Write> writes = new ArrayList<>();
-            if (item.place() == Place.FREE
+            if (item.place() == TargetState.FREE
                     && (isWhole.test(item) || needed.contains(item.source().key()))) {
                 writes.add(new DirectoryWrite.Create(
                         item.target(), puts.ttl().apply(item.source()).orElseThrow()));

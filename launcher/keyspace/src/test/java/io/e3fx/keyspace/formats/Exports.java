@@ -25,7 +25,7 @@ final class Exports {
                 source.entry(new KeyNode(
                         key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), List.of(), 1, 1));
             }
-            return FormatFitting.fit(source, format, separator);
+            return ExportAdapter.fit(source, format, separator);
         }
     }
 

@@ -3,7 +3,7 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.e3fx.keyspace.formats.UnfitFileException.Fault;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.launcher.client.Bytes;
 import java.io.StringWriter;
@@ -29,27 +29,27 @@ class KeyFilesTest {
 
     private static final String TABLE = "key,value,ttl\ncity,Zürich,\nport,0123,60\n";
 
-    private static FileContents read(String name, String text) throws UnfitFileException {
+    private static FileContents read(String name, String text) throws InvalidFileException {
         return KeyFiles.read(name, text.getBytes(StandardCharsets.UTF_8), '/');
     }
 
     /** Asserts that the file is rejected with the given fault and leading message arguments. */
-    private static void assertRefused(String name, byte[] bytes, Fault fault, Object... facts) {
-        assertThatExceptionOfType(UnfitFileException.class)
+    private static void assertRejected(String name, byte[] bytes, Fault fault, Object... facts) {
+        assertThatExceptionOfType(InvalidFileException.class)
                 .isThrownBy(() -> KeyFiles.read(name, bytes, '/'))
-                .satisfies(refused -> {
-                    assertThat(refused.fault()).isEqualTo(fault);
-                    assertThat(Arrays.copyOf(refused.facts(), facts.length)).isEqualTo(facts);
+                .satisfies(rejected -> {
+                    assertThat(rejected.fault()).isEqualTo(fault);
+                    assertThat(Arrays.copyOf(rejected.arguments(), facts.length)).isEqualTo(facts);
                 });
     }
 
-    private static void assertRefused(String name, String text, Fault fault, Object... facts) {
-        assertRefused(name, text.getBytes(StandardCharsets.UTF_8), fault, facts);
+    private static void assertRejected(String name, String text, Fault fault, Object... facts) {
+        assertRejected(name, text.getBytes(StandardCharsets.UTF_8), fault, facts);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aTextIsTheSameInEachUnicodeEncoding(String charset) throws Exception {
+    void readsEachUnicodeEncoding(String charset) throws Exception {
         for (String text : List.of(TABLE, "\uFEFF" + TABLE, TABLE.replace("\n", "\r\n"))) {
             FileContents read = KeyFiles.read("t.txt", text.getBytes(Charset.forName(charset)), '/');
             assertThat(read.entries())
@@ -61,14 +61,14 @@ class KeyFilesTest {
 
     @ParameterizedTest
     @CsvSource({"windows-1252,Zürich", "GBK,苏黎世", "Shift_JIS,チューリッヒ"})
-    void anotherCodePageIsRefusedWithTheLine(String charset, String city) {
+    void rejectsLegacyEncodingWithLineNumber(String charset, String city) {
         byte[] bytes = TABLE.replace("Zürich", city).getBytes(Charset.forName(charset));
-        assertRefused("t.csv", bytes, Fault.ENCODING, 2);
+        assertRejected("t.csv", bytes, Fault.ENCODING, 2);
     }
 
     @Test
-    void aSpreadsheetItselfIsNoText() {
-        assertRefused("t.csv", new byte[] {'P', 'K', 3, 4, 20, 0}, Fault.NO_TEXT);
+    void rejectsBinarySpreadsheet() {
+        assertRejected("t.csv", new byte[] {'P', 'K', 3, 4, 20, 0}, Fault.NO_TEXT);
     }
 
     @ParameterizedTest
@@ -79,7 +79,7 @@ class KeyFilesTest {
                 "Our keys\n\nTTL\tKey\tValue\n\tcity\tZürich\n60.0\tport\t0123\n\n",
                 "\"key\",\"value\",\"ttl\"\n\"city\",\"Zürich\",\"\"\n\"port\",\"0123\",6E+01\n"
             })
-    void tablesComeInManyShapes(String table) throws Exception {
+    void readsCsvDialects(String table) throws Exception {
         assertThat(read("t.csv", table.replace("60,", "60")).entries())
                 .containsExactly(
                         new FileEntry("city", "Zürich"),
@@ -87,20 +87,20 @@ class KeyFilesTest {
     }
 
     @Test
-    void aTableWithoutSenseIsRefusedWithTheLine() {
-        assertRefused("t.csv", "name,value\na,b\n", Fault.NO_COLUMNS);
-        assertRefused("t.csv", "key,value\n,b\n", Fault.CELLS, 2);
-        assertRefused("t.csv", "key,value\na,b\n```\n", Fault.CELLS, 3);
-        assertRefused("t.csv", "key,value\na, \"b, c\"\n", Fault.CELLS, 2);
-        assertRefused("t.csv", "key,value\na,\"b\n", Fault.UNCLOSED, 2);
-        assertRefused("t.csv", "key,value,ttl\na,b,soon\n", Fault.TIME, 2, "soon");
-        assertRefused("t.csv", "key,value\na,1\na,2\n", Fault.TWICE, "a", 3);
-        assertRefused("t.csv", "key,value,encoding\na,?,base64\n", Fault.BASE64, 2);
-        assertRefused("t.csv", "key,value,encoding\na,ff,hex\n", Fault.VALUE_ENCODING, 2, "hex");
+    void rejectsMalformedCsvWithLineNumber() {
+        assertRejected("t.csv", "name,value\na,b\n", Fault.NO_COLUMNS);
+        assertRejected("t.csv", "key,value\n,b\n", Fault.CELLS, 2);
+        assertRejected("t.csv", "key,value\na,b\n```\n", Fault.CELLS, 3);
+        assertRejected("t.csv", "key,value\na, \"b, c\"\n", Fault.CELLS, 2);
+        assertRejected("t.csv", "key,value\na,\"b\n", Fault.UNCLOSED, 2);
+        assertRejected("t.csv", "key,value,ttl\na,b,soon\n", Fault.TIME, 2, "soon");
+        assertRejected("t.csv", "key,value\na,1\na,2\n", Fault.TWICE, "a", 3);
+        assertRejected("t.csv", "key,value,encoding\na,?,base64\n", Fault.BASE64, 2);
+        assertRejected("t.csv", "key,value,encoding\na,ff,hex\n", Fault.VALUE_ENCODING, 2, "hex");
     }
 
     @Test
-    void whatASpreadsheetWouldCalculateIsWrittenAsText() throws Exception {
+    void escapesSpreadsheetFormulas() throws Exception {
         StringWriter table = new StringWriter();
         CsvFile.write(List.of(new FileEntry("=a", "+1"), new FileEntry("b", "'@x"), new FileEntry("c", "'s")), table);
         assertThat(table.toString().lines().skip(1))
@@ -108,7 +108,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void variablesAreReadAsAShellReadsThem() throws Exception {
+    void parsesEnvFileWithShellRules() throws Exception {
         String text = """
                 # settings
                 export A=plain # a remark
@@ -127,13 +127,13 @@ class KeyFilesTest {
                         new FileEntry("D", "#fff"),
                         new FileEntry("E", ""),
                         new FileEntry("F", "two\nlines"));
-        assertRefused(".env", "A=1\nB\n", Fault.NO_NAME, 2);
-        assertRefused(".env", "A=1\nB='x\n", Fault.UNCLOSED, 2);
-        assertRefused(".env", "A='x'y\n", Fault.UNCLOSED, 1);
+        assertRejected(".env", "A=1\nB\n", Fault.NO_NAME, 2);
+        assertRejected(".env", "A=1\nB='x\n", Fault.UNCLOSED, 2);
+        assertRejected(".env", "A='x'y\n", Fault.UNCLOSED, 1);
     }
 
     @Test
-    void yamlIsTakenAsItStandsThere() throws Exception {
+    void readsYamlScalarsVerbatim() throws Exception {
         String text = """
                 defaults: &d
                   port: 0123
@@ -159,30 +159,30 @@ class KeyFilesTest {
                         Loss.NO_VALUE, List.of("none"),
                         Loss.LIST, List.of("list"),
                         Loss.EMPTY_DIRECTORY, List.of("empty")));
-        assertRefused("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
-        assertRefused("x.yaml", "- a\n", Fault.NO_NAMES);
-        assertRefused("x.yaml", "a: 1\na: 2\n", Fault.TWICE, "a", 2);
+        assertRejected("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
+        assertRejected("x.yaml", "- a\n", Fault.NO_NAMES);
+        assertRejected("x.yaml", "a: 1\na: 2\n", Fault.TWICE, "a", 2);
     }
 
     @Test
-    void aTreeOfYamlThatUnfoldsWithoutEndIsRefused() {
+    void rejectsUnboundedYamlAliasExpansion() {
         StringBuilder text = new StringBuilder("a0: &a0 {x: 1, y: 2}\n");
         for (int i = 1; i < 40; i++) {
             text.append("a%d: &a%d {x: *a%d, y: *a%d}\n".formatted(i, i, i - 1, i - 1));
         }
-        assertRefused("x.yaml", text.toString(), Fault.TOO_MANY, FileLimits.MOST_KEYS);
-        assertRefused("x.yaml", "a: &a\n  b: *a\n", Fault.RECURSIVE, 1);
-        assertRefused("x.yaml", "x: 1\na: &a\n  <<: *a\n", Fault.RECURSIVE, 2);
-        assertRefused(
-                "x.yaml", text.toString().replace("{x: 1, y: 2}", "{x: ~}"), Fault.TOO_MANY, FileLimits.MOST_KEYS);
-        assertRefused("x.yaml", "a: &a\n  !!merge <<: *a\n", Fault.RECURSIVE, 1);
+        assertRejected("x.yaml", text.toString(), Fault.TOO_MANY, FileLimits.MAX_KEYS);
+        assertRejected("x.yaml", "a: &a\n  b: *a\n", Fault.RECURSIVE, 1);
+        assertRejected("x.yaml", "x: 1\na: &a\n  <<: *a\n", Fault.RECURSIVE, 2);
+        assertRejected(
+                "x.yaml", text.toString().replace("{x: 1, y: 2}", "{x: ~}"), Fault.TOO_MANY, FileLimits.MAX_KEYS);
+        assertRejected("x.yaml", "a: &a\n  !!merge <<: *a\n", Fault.RECURSIVE, 1);
         String merges = text.toString().replaceAll("\\{x: (\\*\\w+), y: \\*\\w+}", "{<<: [$1, $1]}");
-        assertRefused("x.yaml", merges, Fault.TOO_MANY, FileLimits.MOST_KEYS);
-        assertRefused("x.yaml", "{a: ".repeat(201) + "}".repeat(201), Fault.TOO_DEEP, Formats.DEEPEST);
+        assertRejected("x.yaml", merges, Fault.TOO_MANY, FileLimits.MAX_KEYS);
+        assertRejected("x.yaml", "{a: ".repeat(201) + "}".repeat(201), Fault.TOO_DEEP, Formats.MAX_DEPTH);
     }
 
     @Test
-    void jsonOfEtcdctlHasWholeKeys() throws Exception {
+    void readsAbsoluteKeysFromEtcdctlJson() throws Exception {
         String text = """
                 {"header":{"cluster_id":1,"revision":2},
                  "kvs":[{"key":"L2EvYg==","create_revision":2,"mod_revision":2,"version":1,"value":"eA=="},
@@ -194,17 +194,17 @@ class KeyFilesTest {
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
                         new Losses(Map.of(Loss.TIME, List.of("/c")), Map.of(Loss.TIME, 1))));
-        assertRefused("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, 1);
-        assertRefused("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
-        assertRefused("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
-        assertRefused("x.json", "[1]", Fault.NO_NAMES);
+        assertRejected("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, 1);
+        assertRejected("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
+        assertRejected("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
+        assertRejected("x.json", "[1]", Fault.NO_NAMES);
     }
 
     @Test
-    void propertiesAreNotReadTwice() {
-        assertRefused("x.properties", "a=1\na=2\n", Fault.TWICE, "a", 2);
-        assertRefused("x.properties", "a=\\u00\n", Fault.ESCAPE, 1);
-        assertRefused("x.conf", "a 1\n", Fault.UNKNOWN, "x.conf");
+    void rejectsDuplicateProperties() {
+        assertRejected("x.properties", "a=1\na=2\n", Fault.TWICE, "a", 2);
+        assertRejected("x.properties", "a=\\u00\n", Fault.ESCAPE, 1);
+        assertRejected("x.conf", "a 1\n", Fault.UNKNOWN, "x.conf");
     }
 
     @Test
@@ -217,7 +217,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void aKeyOfWhitespaceIsNotABlankRow() throws Exception {
+    void keepsWhitespaceOnlyKey() throws Exception {
         assertThat(read("t.csv", "key,value\n\" \",\"\"\n , \n\"\",\"\"\n").entries())
                 .containsExactly(new FileEntry(" ", ""));
     }
@@ -230,7 +230,7 @@ class KeyFilesTest {
         StringWriter table = new StringWriter();
         CsvFile.write(entries, table);
         assertThat(read("t.csv", table.toString()).entries()).isEqualTo(entries);
-        assertRefused("t.csv", "\"key\",\"value\"\n\"\",\"b\"\n", Fault.CELLS, 2);
+        assertRejected("t.csv", "\"key\",\"value\"\n\"\",\"b\"\n", Fault.CELLS, 2);
     }
 
     @Test
@@ -238,7 +238,7 @@ class KeyFilesTest {
         assertThat(read("empty-with-comment.env", "PASSWORD= # fill in\nPORT=80\n")
                         .entries())
                 .containsExactly(new FileEntry("PASSWORD", ""), new FileEntry("PORT", "80"));
-        assertRefused(".env", "A='1\n2'\n\nA=3\n", Fault.TWICE, "A", 4);
+        assertRejected(".env", "A='1\n2'\n\nA=3\n", Fault.TWICE, "A", 4);
     }
 
     @Test
@@ -265,7 +265,7 @@ class KeyFilesTest {
         assertThat(read("x.properties", "# comment \\\na=1\\\n  # 2\n\nb=\\\\\nc 3\\")
                         .entries())
                 .containsExactly(new FileEntry("a", "1# 2"), new FileEntry("b", "\\"), new FileEntry("c", "3"));
-        assertRefused("path.properties", "a=1\nb=2\ndir=C:\\users\\me\n", Fault.ESCAPE, 3);
+        assertRejected("path.properties", "a=1\nb=2\ndir=C:\\users\\me\n", Fault.ESCAPE, 3);
     }
 
     @Test
@@ -277,7 +277,7 @@ class KeyFilesTest {
 
     @Test
     void aSecondYamlDocumentIsRejectedWithItsLine() {
-        assertRefused("two-documents.yaml", "server:\n  port: 8080\n---\nserver:\n  port: 80\n", Fault.DOCUMENTS, 3);
+        assertRejected("two-documents.yaml", "server:\n  port: 8080\n---\nserver:\n  port: 80\n", Fault.DOCUMENTS, 3);
     }
 
     @Test
@@ -298,8 +298,8 @@ class KeyFilesTest {
                         new FileEntry("default/host", "a"),
                         new FileEntry("prod/pool", "5"),
                         new FileEntry("prod/host", "b"));
-        assertRefused("x.yaml", "a: 1\nb:\n  <<: text\n", Fault.MERGE_KEY, 3);
-        assertRefused("x.yaml", "<<: {b: 1}\na: 1\na: 2\n", Fault.TWICE, "a", 3);
+        assertRejected("x.yaml", "a: 1\nb:\n  <<: text\n", Fault.MERGE_KEY, 3);
+        assertRejected("x.yaml", "<<: {b: 1}\na: 1\na: 2\n", Fault.TWICE, "a", 3);
     }
 
     @Test
@@ -329,19 +329,19 @@ class KeyFilesTest {
 
     @Test
     void csvErrorsCountTheLinesInsideQuotes() {
-        assertRefused("t.csv", "key,value\r\na,\"1\r\n2\"\r\n\r\n,b\r\n", Fault.CELLS, 5);
-        assertRefused("t.csv", "key, value\r\na, \"1\r\n2\"\r\nb, \"c", Fault.UNCLOSED, 4);
-        assertRefused("t.csv", "key, value\na, 1\nb, \"c\"d\n", Fault.UNCLOSED, 3);
-        assertRefused("t.csv", "key,value\n\"a\nb\",\"c\nd,e", Fault.UNCLOSED, 3);
-        assertRefused("t.csv", "key,value\na,b\nc,\"", Fault.UNCLOSED, 3);
-        assertRefused("t.csv", "key,value\na,\"b\"\"", Fault.UNCLOSED, 2);
+        assertRejected("t.csv", "key,value\r\na,\"1\r\n2\"\r\n\r\n,b\r\n", Fault.CELLS, 5);
+        assertRejected("t.csv", "key, value\r\na, \"1\r\n2\"\r\nb, \"c", Fault.UNCLOSED, 4);
+        assertRejected("t.csv", "key, value\na, 1\nb, \"c\"d\n", Fault.UNCLOSED, 3);
+        assertRejected("t.csv", "key,value\n\"a\nb\",\"c\nd,e", Fault.UNCLOSED, 3);
+        assertRejected("t.csv", "key,value\na,b\nc,\"", Fault.UNCLOSED, 3);
+        assertRejected("t.csv", "key,value\na,\"b\"\"", Fault.UNCLOSED, 2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {",", ", ", ";", "\t"})
     void csvRejectsUndoubledQuotesInQuotedCell(String separator) {
         for (String cell : List.of("\"{\"host\":\"db1\"}\"", "\"say \"hi\"\"", "\"a\" b", "\"a\" \"b\"")) {
-            assertRefused("t.csv", "key%1$svalue\na%1$s1\nb%1$s%2$s\n".formatted(separator, cell), Fault.UNCLOSED, 3);
+            assertRejected("t.csv", "key%1$svalue\na%1$s1\nb%1$s%2$s\n".formatted(separator, cell), Fault.UNCLOSED, 3);
         }
     }
 
@@ -365,7 +365,7 @@ class KeyFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "\"2\""})
-    void aLimitedResultOfEtcdctlIsReported(String count) throws Exception {
+    void reportsTruncatedEtcdctlOutput(String count) throws Exception {
         FileContents read = read("etcdctl-limit.json", """
                 {"header":{"revision":3},"kvs":[{"key":"L2E=","value":"MQ=="}],"more":true,"count":%s}
                 """.formatted(count));
@@ -374,7 +374,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void namesThatEtcdUsesDoNotDecideTheFormat() throws Exception {
+    void doesNotDetectFormatFromFieldNamesOnly() throws Exception {
         FileContents read = read("own-kvs.json", "{\"name\":\"shop\",\"kvs\":[],\"port\":80}");
         assertThat(read.entries()).containsExactly(new FileEntry("name", "shop"), new FileEntry("port", "80"));
         assertThat(read.losses().names()).isEqualTo(Map.of(Loss.LIST, List.of("kvs")));
@@ -387,12 +387,12 @@ class KeyFilesTest {
 
     @Test
     void otherFormatsAreRejectedByName() {
-        assertRefused("v2-listing.json", """
+        assertRejected("v2-listing.json", """
                 {"action":"get","node":{"key":"/app","dir":true,
                  "nodes":[{"key":"/app/a","value":"1","modifiedIndex":4,"createdIndex":4}],"modifiedIndex":4,"createdIndex":4}}
                 """, Fault.V2_RESPONSE);
-        assertRefused("consul.json", "[\n{\"key\":\"app/port\",\"flags\":0,\"value\":\"ODA4MA==\"}\n]\n", Fault.CONSUL);
-        assertRefused("etcdctl-plain.txt", "/app/a\n1\n/app/b\n2\n", Fault.UNKNOWN, "etcdctl-plain.txt");
+        assertRejected("consul.json", "[\n{\"key\":\"app/port\",\"flags\":0,\"value\":\"ODA4MA==\"}\n]\n", Fault.CONSUL);
+        assertRejected("etcdctl-plain.txt", "/app/a\n1\n/app/b\n2\n", Fault.UNKNOWN, "etcdctl-plain.txt");
     }
 
     @Test
@@ -415,12 +415,12 @@ class KeyFilesTest {
     }
 
     @Test
-    void moreKeysThanOnePlanHoldsAreRefused() throws Exception {
+    void rejectsKeysBeyondPlanLimit() throws Exception {
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < FileLimits.MOST_KEYS; i++) {
+        for (int i = 0; i < FileLimits.MAX_KEYS; i++) {
             text.append('k').append(i).append("=1\n");
         }
-        assertThat(read(".env", text.toString()).entries()).hasSize(FileLimits.MOST_KEYS);
-        assertRefused(".env", text + "more=1\n", Fault.TOO_MANY, FileLimits.MOST_KEYS);
+        assertThat(read(".env", text.toString()).entries()).hasSize(FileLimits.MAX_KEYS);
+        assertRejected(".env", text + "more=1\n", Fault.TOO_MANY, FileLimits.MAX_KEYS);
     }
 }

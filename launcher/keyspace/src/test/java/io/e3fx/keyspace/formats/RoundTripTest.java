@@ -185,7 +185,7 @@ class RoundTripTest {
 
     @ParameterizedTest
     @EnumSource(value = FileFormat.class, names = "FOLDER", mode = EnumSource.Mode.EXCLUDE)
-    void aFileHasWhatWasWritten(FileFormat format) throws Exception {
+    void roundTripsThroughFile(FileFormat format) throws Exception {
         for (int seed = 0; seed < RUNS; seed++) {
             List<FileEntry> entries = entries(seed);
             Export export = Exports.of(entries, format, separator(seed));
@@ -197,14 +197,14 @@ class RoundTripTest {
                     KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), separator(seed));
             assertThat(sorted(read.entries()))
                     .as("seed %d: %s", seed, text)
-                    .isEqualTo(sorted(withTimes(fitted.entries(), format)));
+                    .isEqualTo(sorted(withTtls(fitted.entries(), format)));
             assertThat(read.losses()).isEqualTo(Losses.NONE);
             assertOnlyReportedLosses(entries, fitted, format, seed);
         }
     }
 
     @Test
-    void aFolderHasWhatWasWritten(@TempDir Path home) throws Exception {
+    void roundTripsThroughFolder(@TempDir Path home) throws Exception {
         for (int seed = 0; seed < RUNS / 4; seed++) {
             Path folder = home.resolve("f" + seed);
             List<FileEntry> entries = entries(seed);
@@ -221,7 +221,7 @@ class RoundTripTest {
             export.write(folder, _ -> {});
             assertThat(sorted(KeyFiles.read(folder, separator(seed)).entries()))
                     .as("seed %d", seed)
-                    .isEqualTo(sorted(withTimes(fitted.entries(), FileFormat.FOLDER)));
+                    .isEqualTo(sorted(withTtls(fitted.entries(), FileFormat.FOLDER)));
             assertOnlyReportedLosses(entries, fitted, FileFormat.FOLDER, seed);
         }
     }
@@ -252,12 +252,12 @@ class RoundTripTest {
         Bytes prefix = format == FileFormat.ETCDCTL ? Bytes.of(separator(seed) + "d" + separator(seed)) : Bytes.EMPTY;
         assertThat(entries)
                 .as("seed %d", seed)
-                .filteredOn(entry -> !exported.entries().contains(entry.called(prefix.concat(entry.name()))))
+                .filteredOn(entry -> !exported.entries().contains(entry.withName(prefix.concat(entry.name()))))
                 .hasSize(omitted + exported.losses().count(Loss.RENAMED));
     }
 
-    private static List<FileEntry> withTimes(List<FileEntry> entries, FileFormat format) {
-        return format.hasTimes()
+    private static List<FileEntry> withTtls(List<FileEntry> entries, FileFormat format) {
+        return format.supportsTtl()
                 ? entries
                 : entries.stream()
                         .map(entry -> new FileEntry(entry.name(), entry.value()))

@@ -16,7 +16,7 @@ class SpoolTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 100, 3000})
-    void entriesComeBackSortedFromMemoryAndFromDisk(int count) {
+    void sortsEntriesInMemoryAndOnDisk(int count) {
         Random random = new Random(count);
         List<Spool.Item> expected = new ArrayList<>();
         try (Spool spool = new Spool()) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TransferTest {
 
     @Test
-    void severalKeysKeepTheirNamesAndWhatLiesInAnotherGoesWithIt() {
+    void keepsNamesAndCollapsesNestedSources() {
         assertThat(Transfer.into(Kind.MOVE, List.of(Key.of("/a/b"), Key.of("/a/b/c"), Key.of("/d")), Key.of("/t"), '/')
                         .routes())
                 .containsExactly(new Route(Key.of("/a/b"), Key.of("/t/b")), new Route(Key.of("/d"), Key.of("/t/d")));
@@ -22,7 +22,7 @@ class TransferTest {
     }
 
     @Test
-    void whatCanNotBeIsSaidBeforeAnythingIsRead() {
+    void rejectsImpossibleTransfersBeforeReading() {
         assertThat(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/a/b")).fault(_ -> true))
                 .contains(Fault.INTO_ITSELF);
         assertThat(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/a")).fault(_ -> true))

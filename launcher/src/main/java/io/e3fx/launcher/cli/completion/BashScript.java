@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.completion;
 
-import io.e3fx.launcher.cli.completion.Completion.Place;
+import io.e3fx.launcher.cli.completion.Completion.CommandNode;
 import io.e3fx.launcher.cli.completion.Completion.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ record BashScript(Completion completion) {
                 "    done",
                 "    [ \"$current\" = = ] && current=",
                 "    case $path in"));
-        completion.places().forEach(place -> lines.add(place(place)));
+        completion.nodes().forEach(node -> lines.add(node(node)));
         lines.add("    esac");
         lines.add("    case \"$path $before\" in");
         lines.addAll(completion.values(value -> "options= " + assign(List.of(), value)));
@@ -43,17 +43,17 @@ record BashScript(Completion completion) {
         return lines;
     }
 
-    private String place(Place place) {
-        String options = place.options().stream()
+    private String node(CommandNode node) {
+        String options = node.options().stream()
                 .flatMap(option -> option.names().stream())
                 .sorted()
                 .collect(Collectors.joining(" "));
         return "        '"
-                + place.path()
+                + node.path()
                 + "') options='"
                 + options
                 + "' "
-                + assign(List.copyOf(place.commands().keySet()), place.operand())
+                + assign(List.copyOf(node.commands().keySet()), node.operand())
                 + " ;;";
     }
 

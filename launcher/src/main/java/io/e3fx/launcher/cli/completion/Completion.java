@@ -58,7 +58,7 @@ public final class Completion {
      *
      * @param value the kind of its value, or empty if it takes none
      */
-    record Choice(List<String> names, String description, Optional<Value> value) {}
+    record CommandOption(List<String> names, String description, Optional<Value> value) {}
 
     /**
      * A command, with the subcommands, options and operand that may follow it.
@@ -66,11 +66,11 @@ public final class Completion {
      * @param path the qualified name, such as "ctl member"; empty for the program itself
      * @param commands the descriptions of the subcommands, by name
      */
-    record Place(String path, Map<String, String> commands, List<Choice> options, Value operand) {}
+    record CommandNode(String path, Map<String, String> commands, List<CommandOption> options, Value operand) {}
 
     private final String program;
     private final NameFiles names;
-    private final List<Place> places = new ArrayList<>();
+    private final List<CommandNode> nodes = new ArrayList<>();
 
     /**
      * Collects the commands and options of {@code line}.
@@ -83,8 +83,8 @@ public final class Completion {
         this.names = new NameFiles(home);
         collect(line, "");
         others.forEach((name, description) -> {
-            places.getFirst().commands().putIfAbsent(name, description);
-            places.add(new Place(name, Map.of(), List.of(), new Value.Files()));
+            nodes.getFirst().commands().putIfAbsent(name, description);
+            nodes.add(new CommandNode(name, Map.of(), List.of(), new Value.Files()));
         });
     }
 
@@ -105,13 +105,13 @@ public final class Completion {
         return names;
     }
 
-    List<Place> places() {
-        return places;
+    List<CommandNode> nodes() {
+        return nodes;
     }
 
     /** Returns the qualified names of all subcommands. */
     List<String> paths() {
-        return places.stream().map(Place::path).filter(path -> !path.isEmpty()).toList();
+        return nodes.stream().map(CommandNode::path).filter(path -> !path.isEmpty()).toList();
     }
 
     /**
@@ -121,10 +121,10 @@ public final class Completion {
      */
     List<String> values(Function<Value, String> what) {
         List<String> cases = new ArrayList<>();
-        for (Place place : places) {
-            for (Choice option : place.options()) {
+        for (CommandNode node : nodes) {
+            for (CommandOption option : node.options()) {
                 String before = option.names().stream()
-                        .map(name -> "'" + place.path() + " " + name + "'")
+                        .map(name -> "'" + node.path() + " " + name + "'")
                         .collect(Collectors.joining("|"));
                 option.value().ifPresent(value -> cases.add("        " + before + ") " + what.apply(value) + " ;;"));
             }
@@ -135,7 +135,7 @@ public final class Completion {
     private void collect(CommandLine line, String path) {
         CommandSpec spec = line.getCommandSpec();
         boolean isEtcdctl = ETCDCTL.contains(path.split(" ", 2)[0]);
-        List<Choice> options = spec.options().stream()
+        List<CommandOption> options = spec.options().stream()
                 .filter(option -> !option.hidden())
                 .map(option -> choice(option, isEtcdctl))
                 .toList();
@@ -144,15 +144,15 @@ public final class Completion {
                 .map(positional -> value(positional, isEtcdctl || path.equals("run")))
                 .orElseGet(Value.Nothing::new);
         Map<String, String> commands = new TreeMap<>();
-        places.add(new Place(path, commands, options, operand));
+        nodes.add(new CommandNode(path, commands, options, operand));
         line.getSubcommands().forEach((name, child) -> {
             commands.put(name, first(child.getCommandSpec().usageMessage().description()));
             collect(child, path.isEmpty() ? name : path + " " + name);
         });
     }
 
-    private static Choice choice(OptionSpec option, boolean isEtcdctl) {
-        return new Choice(
+    private static CommandOption choice(OptionSpec option, boolean isEtcdctl) {
+        return new CommandOption(
                 List.of(option.names()),
                 first(option.description()),
                 option.arity().max() == 0 ? Optional.empty() : Optional.of(value(option, isEtcdctl)));

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.completion;
 
-import io.e3fx.launcher.cli.completion.Completion.Choice;
-import io.e3fx.launcher.cli.completion.Completion.Place;
+import io.e3fx.launcher.cli.completion.Completion.CommandOption;
+import io.e3fx.launcher.cli.completion.Completion.CommandNode;
 import io.e3fx.launcher.cli.completion.Completion.Value;
 import io.e3fx.launcher.cli.eject.Quoting;
 import java.util.ArrayList;
@@ -19,16 +19,16 @@ record FishScript(Completion completion) {
         lines.addAll(path(program));
         lines.addAll(cluster(program));
         lines.add("complete -c " + program + " -f");
-        for (Place place : completion.places()) {
-            place.commands()
+        for (CommandNode node : completion.nodes()) {
+            node.commands()
                     .forEach((word, description) ->
-                            lines.add(at(place) + " -a " + Quoting.fish(word) + described(description)));
-            String operand = offer(place.operand());
+                            lines.add(at(node) + " -a " + Quoting.fish(word) + described(description)));
+            String operand = offer(node.operand());
             if (!operand.isEmpty()) {
-                lines.add(at(place) + operand);
+                lines.add(at(node) + operand);
             }
-            for (Choice option : place.options()) {
-                lines.add(at(place) + names(option) + value(option) + described(option));
+            for (CommandOption option : node.options()) {
+                lines.add(at(node) + names(option) + value(option) + described(option));
             }
         }
         return lines;
@@ -68,13 +68,13 @@ record FishScript(Completion completion) {
                 "end");
     }
 
-    private String at(Place place) {
+    private String at(CommandNode node) {
         String program = completion.program();
-        String path = place.path().isEmpty() ? "" : " " + place.path();
+        String path = node.path().isEmpty() ? "" : " " + node.path();
         return "complete -c " + program + " -n " + Quoting.fish("__" + program + "_path '" + path + "'");
     }
 
-    private static String described(Choice option) {
+    private static String described(CommandOption option) {
         return described(option.description());
     }
 
@@ -82,7 +82,7 @@ record FishScript(Completion completion) {
         return description.isEmpty() ? "" : " -d " + Quoting.fish(description);
     }
 
-    private String value(Choice option) {
+    private String value(CommandOption option) {
         return option.value()
                 .map(value -> " -r" + (isFile(value) ? "" : " -f") + offer(value))
                 .orElse("");
@@ -103,7 +103,7 @@ record FishScript(Completion completion) {
         };
     }
 
-    private static String names(Choice option) {
+    private static String names(CommandOption option) {
         return option.names().stream().map(FishScript::name).collect(Collectors.joining());
     }
 

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.completion;
 
-import io.e3fx.launcher.cli.completion.Completion.Choice;
-import io.e3fx.launcher.cli.completion.Completion.Place;
+import io.e3fx.launcher.cli.completion.Completion.CommandOption;
+import io.e3fx.launcher.cli.completion.Completion.CommandNode;
 import io.e3fx.launcher.cli.completion.Completion.Value;
 import io.e3fx.launcher.cli.eject.Quoting;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ record ZshScript(Completion completion) {
                 "        compset -P '*='",
                 "    fi",
                 "    case $at in"));
-        completion.places().forEach(place -> lines.addAll(place(place)));
+        completion.nodes().forEach(node -> lines.addAll(node(node)));
         lines.add("    esac");
         lines.add("    case \"$at $before\" in");
         lines.addAll(completion.values(value -> "choices=() options=() " + takes(value)));
@@ -66,14 +66,14 @@ record ZshScript(Completion completion) {
                 "fi");
     }
 
-    private static List<String> place(Place place) {
+    private static List<String> node(CommandNode node) {
         List<String> lines = new ArrayList<>();
-        lines.add("        '" + place.path() + "')");
-        lines.add("            " + takes(place.operand()));
-        place.commands()
+        lines.add("        '" + node.path() + "')");
+        lines.add("            " + takes(node.operand()));
+        node.commands()
                 .forEach((word, description) ->
                         lines.add("            choices+=(" + described(word, description) + ")"));
-        for (Choice option : place.options()) {
+        for (CommandOption option : node.options()) {
             for (String name : option.names()) {
                 lines.add("            options+=(" + described(name, option.description()) + ")");
             }

@@ -32,7 +32,7 @@ final class AuthCommand extends CommandGroup {
     int enable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
             throws InterruptedException {
         return withoutArguments(arguments, session -> {
-            session.ask(client -> client.auth().enable());
+            session.send(client -> client.auth().enable());
             ctl.console().out().println("Authentication Enabled");
             return CtlExitCode.OK;
         });
@@ -42,7 +42,7 @@ final class AuthCommand extends CommandGroup {
     int disable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
             throws InterruptedException {
         return withoutArguments(arguments, session -> {
-            session.ask(client -> client.auth().disable());
+            session.send(client -> client.auth().disable());
             ctl.console().out().println("Authentication Disabled");
             return CtlExitCode.OK;
         });

@@ -53,7 +53,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
                 return check(session, members) ? CtlExitCode.OK : CtlExitCode.NOT_HEALTHY;
             }
             try (UntilInterrupted _ = new UntilInterrupted(ctl.console())) {
-                while (!ctl.console().isCut()) {
+                while (!ctl.console().isOutputClosed()) {
                     check(session, members);
                     ctl.console().out().print("\nnext check after 10 second...\n\n");
                     ctl.console().out().flush();
@@ -89,7 +89,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
             return false;
         }
         for (URI url : member.clientUrls()) {
-            Optional<Health> health = ask(session, member, url);
+            Optional<Health> health = queryHealth(session, member, url);
             if (health.isPresent()) {
                 String word = switch (health.get()) {
                     case HEALTHY -> "healthy";
@@ -104,7 +104,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
         return false;
     }
 
-    private Optional<Health> ask(CtlSession session, Member member, URI url) throws InterruptedException {
+    private Optional<Health> queryHealth(CtlSession session, Member member, URI url) throws InterruptedException {
         String problem;
         try {
             return Optional.of(session.client().via(new Endpoint(url)).health().value());

@@ -28,6 +28,6 @@ abstract class CommandGroup implements Callable<Integer> {
 
     /** Runs a subcommand that accepts no arguments. */
     final int withoutArguments(@Nullable List<String> arguments, CtlCommand.Work work) throws InterruptedException {
-        return Arguments.list(arguments).isEmpty() ? ctl.cluster(work) : ctl.refuse("No arguments accepted");
+        return Arguments.list(arguments).isEmpty() ? ctl.cluster(work) : ctl.usageError("No arguments accepted");
     }
 }

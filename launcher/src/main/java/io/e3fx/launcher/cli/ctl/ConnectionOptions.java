@@ -120,12 +120,12 @@ final class ConnectionOptions {
             throw new IllegalArgumentException(
                     "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]");
         }
-        return Endpoint.parseList(named().orElse(DEFAULT_ENDPOINTS), tlsFiles().isConfigured());
+        return Endpoint.parseList(configuredEndpoints().orElse(DEFAULT_ENDPOINTS), tlsFiles().isConfigured());
     }
 
     /** Returns a hint if no endpoints were specified and the default ones are unreachable. */
     Optional<String> advice(EtcdException e) {
-        return named().isPresent() || !CtlErrors.isConnection(e)
+        return configuredEndpoints().isPresent() || !CtlErrors.isConnectionFailure(e)
                 ? Optional.empty()
                 : Optional.of("No endpoints were specified: use -C URL[,URL] or $ETCDCTL_ENDPOINTS, or start a"
                         + " cluster with 'e3fx up'.");
@@ -171,7 +171,7 @@ final class ConnectionOptions {
     }
 
     /** Returns the configured endpoints. The option takes precedence over the environment variables. */
-    private Optional<String> named() {
+    private Optional<String> configuredEndpoints() {
         return Stream.of(
                         present(endpoints),
                         present(environment.get("ETCDCTL_ENDPOINTS")),

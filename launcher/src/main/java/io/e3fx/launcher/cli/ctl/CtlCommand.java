@@ -63,7 +63,7 @@ final class CtlCommand implements Callable<Integer> {
     }
 
     /** Determines how a subcommand connects and how it reports failures. */
-    private enum Manner {
+    private enum Mode {
         /** Key commands: detailed errors, and a separate exit status for failed requests. */
         KEYS,
         /** Like key commands, but uses the given endpoints without discovering the other members. */
@@ -125,7 +125,7 @@ final class CtlCommand implements Callable<Integer> {
 
     /** Runs a key command, after discovering the endpoints of all members as etcdctl does. */
     int keys(Work work) throws InterruptedException {
-        return connected(work, Manner.KEYS);
+        return connected(work, Mode.KEYS);
     }
 
     /** Runs a key command whose first argument must be an existing key. Prints a hint if the key exists only in v3. */
@@ -136,12 +136,12 @@ final class CtlCommand implements Callable<Integer> {
 
     /** Runs a member, user or role command. etcdctl prints shorter errors for these. */
     int cluster(Work work) throws InterruptedException {
-        return connected(work, Manner.CLUSTER);
+        return connected(work, Mode.CLUSTER);
     }
 
     /** Runs a command on one named user or role. Fails with {@code problem} unless there is exactly one argument. */
     int named(List<String> words, String problem, NamedWork work) throws InterruptedException {
-        return words.size() == 1 ? cluster(session -> work.run(session, words.getFirst())) : refuse(problem);
+        return words.size() == 1 ? cluster(session -> work.run(session, words.getFirst())) : usageError(problem);
     }
 
     /** Prints the result of a user or role command, and returns the success status. */
@@ -151,7 +151,7 @@ final class CtlCommand implements Callable<Integer> {
     }
 
     /** Prints a usage error of a member, user or role command, and returns the exit status. */
-    int refuse(String problem) {
+    int usageError(String problem) {
         console.err().println(problem);
         console.err().println("Try: " + commandName() + " --help");
         return CtlExitCode.BAD_ARGUMENTS;
@@ -165,10 +165,10 @@ final class CtlCommand implements Callable<Integer> {
 
     /** Runs a command against the given endpoints, without discovering the other members. */
     int given(Work work) throws InterruptedException {
-        return connected(work, Manner.GIVEN);
+        return connected(work, Mode.GIVEN);
     }
 
-    private int connected(Work work, Manner manner) throws InterruptedException {
+    private int connected(Work work, Mode mode) throws InterruptedException {
         List<Endpoint> given;
         ClientOptions options;
         try {
@@ -178,16 +178,16 @@ final class CtlCommand implements Callable<Integer> {
             console.err().println(e.getMessage());
             return CtlExitCode.BAD_ARGUMENTS;
         }
-        if (connection.noSync() || manner == Manner.GIVEN) {
-            return work(work, manner, given, options);
+        if (connection.noSync() || mode == Mode.GIVEN) {
+            return work(work, mode, given, options);
         }
         debug("start to sync cluster using endpoints(" + joined(given, ",") + ")");
         List<Endpoint> endpoints = given;
         try (V2Client first = new V2Client(given, options)) {
-            endpoints = advertised(session(first).ask(V2Client::members).value());
+            endpoints = advertised(session(first).send(V2Client::members).value());
         } catch (EtcdException e) {
-            if (CtlErrors.isConnection(e)) {
-                console.err().print(CtlErrors.whole(e));
+            if (CtlErrors.isConnectionFailure(e)) {
+                console.err().print(CtlErrors.fullMessage(e));
                 connection.advice(e).ifPresent(console.err()::println);
                 return CtlExitCode.BAD_CONNECTION;
             }
@@ -200,24 +200,24 @@ final class CtlCommand implements Callable<Integer> {
             return nothingPublished(given);
         }
         debug("got endpoints(" + joined(endpoints, ",") + ") after sync");
-        return work(work, manner, endpoints, options);
+        return work(work, mode, endpoints, options);
     }
 
-    private int work(Work work, Manner manner, List<Endpoint> endpoints, ClientOptions options)
+    private int work(Work work, Mode mode, List<Endpoint> endpoints, ClientOptions options)
             throws InterruptedException {
         debug("Cluster-Endpoints: " + joined(endpoints, ", "));
         try (V2Client client = new V2Client(endpoints, options)) {
-            return run(work, session(client), manner, options);
+            return run(work, session(client), mode, options);
         }
     }
 
-    private int run(Work work, CtlSession session, Manner manner, ClientOptions options) throws InterruptedException {
+    private int run(Work work, CtlSession session, Mode mode, ClientOptions options) throws InterruptedException {
         try {
             return work.run(session);
         } catch (EtcdException e) {
-            return switch (manner) {
+            return switch (mode) {
                 case KEYS, GIVEN -> {
-                    console.err().print(CtlErrors.whole(e));
+                    console.err().print(CtlErrors.fullMessage(e));
                     connection.advice(e).ifPresent(console.err()::println);
                     if (requiredKey.isPresent()) {
                         V3KeyHint.of(e, requiredKey.get(), options).ifPresent(console.err()::println);
@@ -231,13 +231,13 @@ final class CtlCommand implements Callable<Integer> {
                 }
             };
         } catch (CtlException e) {
-            console.err().println((manner == Manner.CLUSTER ? "" : "Error:  ") + e.problem());
+            console.err().println((mode == Mode.CLUSTER ? "" : "Error:  ") + e.problem());
             return switch (e.kind()) {
                 case ARGUMENTS -> {
                     console.err().println("Try: " + commandName() + " --help");
                     yield CtlExitCode.BAD_ARGUMENTS;
                 }
-                case DEADLINE -> manner == Manner.CLUSTER ? CtlExitCode.FAILED : CtlExitCode.SERVER_ERROR;
+                case DEADLINE -> mode == Mode.CLUSTER ? CtlExitCode.FAILED : CtlExitCode.SERVER_ERROR;
             };
         } catch (IOException e) {
             console.err().println("Error:  " + e.getMessage());

@@ -4,7 +4,7 @@ import io.e3fx.launcher.client.Attempt;
 import io.e3fx.launcher.client.ClientException;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.util.List;
@@ -19,7 +19,7 @@ final class CtlErrors {
     private CtlErrors() {}
 
     /** Returns the full error output for a failed key request. */
-    static String whole(EtcdException e) {
+    static String fullMessage(EtcdException e) {
         String details =
                 e instanceof UnavailableException unavailable ? "\n" + numbered(unavailable.attempts(), "") + "\n" : "";
         return "Error:  " + summary(e) + "\n" + details + advice(e);
@@ -28,7 +28,7 @@ final class CtlErrors {
     /** Returns the error message without advice or a trailing newline. */
     static String summary(EtcdException e) {
         return switch (e) {
-            case RefusedException refused -> refused.error().toString();
+            case RejectedException rejected -> rejected.error().toString();
             case ClientException _ -> e.details();
             case UnexpectedReplyException _ ->
                 "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
@@ -40,7 +40,7 @@ final class CtlErrors {
     }
 
     /** Returns whether all connection attempts failed. */
-    static boolean isConnection(EtcdException e) {
+    static boolean isConnectionFailure(EtcdException e) {
         return e instanceof UnavailableException unavailable
                 && unavailable.attempts().stream().allMatch(a -> a.kind() == Attempt.Kind.NOT_CONNECTED);
     }

@@ -63,8 +63,8 @@ final class CtlLsCommand implements Callable<Integer> {
                 options.add(ReadOption.QUORUM);
             }
             String key = arguments.isEmpty() ? "/" : arguments.getFirst();
-            Reply<KeyNode> reply = session.ask(client -> client.get(key, options.toArray(ReadOption[]::new)));
-            ctl.output().listing(reply, slash ? Output.Slash.BEHIND_DIRECTORIES : Output.Slash.NONE);
+            Reply<KeyNode> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            ctl.output().listing(reply, slash ? Output.Slash.AFTER_DIRECTORIES : Output.Slash.NONE);
             return CtlExitCode.OK;
         });
     }

@@ -35,10 +35,10 @@ final class CtlMemberCommand extends CommandGroup {
     @Command(name = "list", description = "List the members and show which one is the leader.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         return withoutArguments(arguments, session -> {
-            List<Member> members = session.ask(client -> client.members()).value();
+            List<Member> members = session.send(client -> client.members()).value();
             Optional<Member> leader;
             try {
-                leader = session.ask(client -> client.leader()).value();
+                leader = session.send(client -> client.leader()).value();
             } catch (EtcdException e) {
                 return ctl.fail("Failed to get leader:  " + CtlErrors.summary(e));
             }
@@ -71,15 +71,15 @@ final class CtlMemberCommand extends CommandGroup {
             throws InterruptedException {
         List<String> given = Arguments.list(arguments);
         if (given.size() != 2) {
-            return ctl.refuse("Provide a name and a single member peerURL");
+            return ctl.usageError("Provide a name and a single member peerURL");
         }
         return ctl.cluster(session -> {
             String name = given.getFirst();
             List<URI> urls = PeerUrls.parse(List.of(given.getLast()));
-            Member added = session.ask(client -> client.membership().add(urls)).value();
+            Member added = session.send(client -> client.membership().add(urls)).value();
             PrintStream out = ctl.console().out();
             out.println("Added member named " + name + " with ID " + added.id() + " to cluster");
-            List<Member> members = session.ask(client -> client.members()).value();
+            List<Member> members = session.send(client -> client.members()).value();
             out.println();
             out.println("ETCD_NAME=" + GoFormat.quoted(name));
             out.println("ETCD_INITIAL_CLUSTER=" + GoFormat.quoted(initialCluster(members, added, name)));
@@ -100,13 +100,13 @@ final class CtlMemberCommand extends CommandGroup {
             throws InterruptedException {
         List<String> given = Arguments.list(arguments);
         if (given.size() != 2) {
-            return ctl.refuse(
+            return ctl.usageError(
                     "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)");
         }
         return ctl.cluster(session -> {
             String id = given.getFirst();
             List<URI> urls = PeerUrls.parse(Arrays.asList(given.getLast().split(",", -1)));
-            session.ask(client -> client.membership().update(id, urls));
+            session.send(client -> client.membership().update(id, urls));
             ctl.console().out().println("Updated member with ID " + id + " in cluster");
             return CtlExitCode.OK;
         });
@@ -124,16 +124,16 @@ final class CtlMemberCommand extends CommandGroup {
             throws InterruptedException {
         List<String> given = Arguments.list(arguments);
         if (given.size() != 1) {
-            return ctl.refuse("Provide a single member ID");
+            return ctl.usageError("Provide a single member ID");
         }
         String id = given.getFirst();
         return ctl.cluster(session -> {
-            List<Member> members = session.ask(client -> client.members()).value();
+            List<Member> members = session.send(client -> client.members()).value();
             if (members.stream().noneMatch(member -> member.id().equals(id))) {
                 return unknown(id, members);
             }
             try {
-                session.ask(client -> client.membership().remove(id));
+                session.send(client -> client.membership().remove(id));
             } catch (EtcdException e) {
                 ctl.console()
                         .err()

@@ -17,29 +17,29 @@ import java.util.concurrent.TimeoutException;
 record CtlSession(V2Client client, Duration totalTimeout) {
 
     @FunctionalInterface
-    interface Question<T> {
-        T ask(V2Client client) throws EtcdException, InterruptedException;
+    interface Request<T> {
+        T send(V2Client client) throws EtcdException, InterruptedException;
     }
 
     /** Sends the request, and cancels it when the total timeout expires. */
-    <T> T ask(Question<T> question) throws EtcdException, CtlException, InterruptedException {
+    <T> T send(Request<T> request) throws EtcdException, CtlException, InterruptedException {
         if (!totalTimeout.isPositive()) {
             throw CtlException.deadline();
         }
-        FutureTask<T> answer = new FutureTask<>(() -> question.ask(client));
-        Thread.ofVirtual().start(answer);
+        FutureTask<T> response = new FutureTask<>(() -> request.send(client));
+        Thread.ofVirtual().start(response);
         try {
-            return answer.get(totalTimeout.toNanos(), TimeUnit.NANOSECONDS);
+            return response.get(totalTimeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw CtlException.deadline();
         } catch (ExecutionException e) {
             switch (e.getCause()) {
-                case EtcdException refused -> throw refused;
+                case EtcdException rejected -> throw rejected;
                 case InterruptedException interrupted -> throw interrupted;
                 case null, default -> throw new IllegalStateException(e.getCause());
             }
         } finally {
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 }

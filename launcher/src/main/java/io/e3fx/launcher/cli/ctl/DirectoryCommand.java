@@ -66,7 +66,7 @@ final class DirectoryCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         return ctl.keys(session -> {
             String key = Arguments.key(arguments);
-            ctl.output().changedDirectory(session.ask(client -> switch (kind) {
+            ctl.output().changedDirectory(session.send(client -> switch (kind) {
                 case MKDIR -> client.mkdir(key, time.ttl());
                 case SETDIR -> client.setDirectory(key, time.ttl());
                 case UPDATEDIR -> client.updateDirectory(key, time.ttl());

@@ -35,7 +35,7 @@ final class ExecWatchCommand implements Callable<Integer> {
     static final int MAX_RUNNING = 64;
 
     private final CtlCommand ctl;
-    private final Semaphore places = new Semaphore(MAX_RUNNING);
+    private final Semaphore permits = new Semaphore(MAX_RUNNING);
 
     @Mixin
     private WatchOptions options = new WatchOptions();
@@ -77,7 +77,7 @@ final class ExecWatchCommand implements Callable<Integer> {
     private void run(List<String> program, Event event) throws CtlException, InterruptedException {
         KeyNode node = event.node();
         ProcessBuilder builder = new ProcessBuilder(program);
-        places.acquire();
+        permits.acquire();
         try {
             builder.environment()
                     .putAll(Map.of(
@@ -86,12 +86,12 @@ final class ExecWatchCommand implements Callable<Integer> {
                             "ETCD_WATCH_KEY", Output.key(node),
                             "ETCD_WATCH_VALUE", Output.value(node)));
             Process process = ctl.console().start(builder);
-            var _ = process.onExit().thenRun(places::release);
+            var _ = process.onExit().thenRun(permits::release);
         } catch (IOException e) {
             throw CtlException.arguments("cannot run '" + program.getFirst() + "': " + e.getMessage());
         } catch (IllegalArgumentException e) {
             // The value contains a NUL byte, which an environment variable cannot hold.
-            places.release();
+            permits.release();
             ctl.console().err().println("Ignored " + Output.key(node) + ": " + e.getMessage());
         }
     }

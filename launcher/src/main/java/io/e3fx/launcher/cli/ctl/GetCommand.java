@@ -45,7 +45,7 @@ final class GetCommand implements Callable<Integer> {
             if (quorum) {
                 options.add(ReadOption.QUORUM);
             }
-            Reply<KeyNode> reply = session.ask(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            Reply<KeyNode> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
             if (reply.value().isDirectory()) {
                 ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
                 return CtlExitCode.FAILED;

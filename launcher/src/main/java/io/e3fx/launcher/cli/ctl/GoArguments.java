@@ -47,9 +47,9 @@ final class GoArguments {
         boolean runsProgram = command.getCommandName().equals(ExecWatchCommand.NAME);
         List<String> rest = options(isGroup || runsProgram ? arguments : optionsFirst(arguments));
         if (runsProgram && !rest.isEmpty()) {
-            List<String> behindKey = options(rest.subList(1, rest.size()));
+            List<String> afterKey = options(rest.subList(1, rest.size()));
             rest = new ArrayList<>(rest.subList(0, 1));
-            rest.addAll(behindKey);
+            rest.addAll(afterKey);
         }
         if (!isGroup) {
             canonical.add("--");
@@ -83,7 +83,7 @@ final class GoArguments {
             @Nullable String value = equals < 0 ? null : word.substring(equals + 1);
             OptionSpec option = find(name).orElseThrow(() -> unknown(name));
             if (option.typeInfo().isBoolean()) {
-                canonical.add(option.longestName() + "=" + truth(name, value));
+                canonical.add(option.longestName() + "=" + parseBoolean(name, value));
             } else if (value != null) {
                 canonical.add(option.longestName() + "=" + value);
             } else if (next < arguments.size()) {
@@ -140,7 +140,7 @@ final class GoArguments {
         return argument.substring(argument.startsWith("--") ? 2 : 1);
     }
 
-    private boolean truth(String name, @Nullable String value) {
+    private boolean parseBoolean(String name, @Nullable String value) {
         if (value == null || TRUE.contains(value)) {
             return true;
         }
@@ -155,8 +155,8 @@ final class GoArguments {
         String spelled = name.length() == 1 ? "-" + name : "--" + name;
         for (CommandLine up = command.getParent(); up != null; up = up.getParent()) {
             if (up.getCommandSpec().optionsMap().containsKey(spelled)) {
-                String place = up.getCommandSpec().qualifiedName() + " " + spelled;
-                return new ParameterException(command, problem + "; this flag goes before the command: " + place);
+                String example = up.getCommandSpec().qualifiedName() + " " + spelled;
+                return new ParameterException(command, problem + "; this flag goes before the command: " + example);
             }
         }
         return new ParameterException(command, problem);

@@ -41,7 +41,7 @@ final class MkCommand implements Callable<Integer> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
             ctl.output()
-                    .changed(session.ask(client -> inOrder
+                    .changed(session.send(client -> inOrder
                             ? client.createInOrder(key, value, time.ttl())
                             : client.create(key, value, time.ttl())));
             return CtlExitCode.OK;

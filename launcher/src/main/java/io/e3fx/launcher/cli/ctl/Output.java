@@ -71,7 +71,7 @@ record Output(Console console, String format) {
         }
         while (!next.isEmpty()) {
             KeyNode node = next.pop();
-            boolean hasSlash = node.isDirectory() && slash == Slash.BEHIND_DIRECTORIES;
+            boolean hasSlash = node.isDirectory() && slash == Slash.AFTER_DIRECTORIES;
             out.println(hasSlash ? key(node) + "/" : key(node));
             node.nodes().reversed().forEach(next::push);
         }
@@ -81,7 +81,7 @@ record Output(Console console, String format) {
     /** Whether listings mark directories. */
     enum Slash {
         NONE,
-        BEHIND_DIRECTORIES
+        AFTER_DIRECTORIES
     }
 
     /** Returns the key as etcdctl prints it, which is empty for the root. */

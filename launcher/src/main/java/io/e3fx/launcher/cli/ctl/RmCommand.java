@@ -59,7 +59,7 @@ final class RmCommand implements Callable<Integer> {
         return ctl.existingKey(arguments, session -> {
             String key = Arguments.key(arguments);
             Optional<Guard.Matches> condition = ConditionOptions.condition(prevValue, prevIndex);
-            ctl.output().changedKey(session.ask(client -> remove(client, key, condition)));
+            ctl.output().changedKey(session.send(client -> remove(client, key, condition)));
             return CtlExitCode.OK;
         });
     }

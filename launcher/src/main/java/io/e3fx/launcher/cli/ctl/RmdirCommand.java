@@ -26,7 +26,7 @@ final class RmdirCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         return ctl.keys(session -> {
             String key = Arguments.key(arguments);
-            ctl.output().changedKey(session.ask(client -> client.deleteDirectory(key)));
+            ctl.output().changedKey(session.send(client -> client.deleteDirectory(key)));
             return CtlExitCode.OK;
         });
     }

@@ -106,7 +106,7 @@ final class RoleCommand extends CommandGroup {
             if (exists(session, name)) {
                 return ctl.fail("Role " + name + " already exists");
             }
-            session.ask(client -> client.auth().createRole(name));
+            session.send(client -> client.auth().createRole(name));
             return ctl.done("Role " + name + " created");
         });
     }
@@ -114,7 +114,7 @@ final class RoleCommand extends CommandGroup {
     @Command(name = "get", description = "Show the permissions of a role.")
     int get(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
-            AuthRole role = session.ask(client -> client.auth().role(name)).value();
+            AuthRole role = session.send(client -> client.auth().role(name)).value();
             ctl.done("Role: " + role.name());
             ctl.done("KV Read:");
             role.read().forEach(path -> ctl.done("\t" + path));
@@ -127,7 +127,7 @@ final class RoleCommand extends CommandGroup {
     @Command(name = "list", description = "List all roles.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         return withoutArguments(arguments, session -> {
-            for (AuthRole role : session.ask(client -> client.auth().roles()).value()) {
+            for (AuthRole role : session.send(client -> client.auth().roles()).value()) {
                 ctl.done(role.name());
             }
             return CtlExitCode.OK;
@@ -137,7 +137,7 @@ final class RoleCommand extends CommandGroup {
     @Command(name = "remove", description = "Remove a role; its name stays in the role lists of users.")
     int remove(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
-            session.ask(client -> client.auth().removeRole(name));
+            session.send(client -> client.auth().removeRole(name));
             return ctl.done("Role " + name + " removed");
         });
     }
@@ -159,10 +159,10 @@ final class RoleCommand extends CommandGroup {
             path = permission.path();
             access = permission.access();
         } catch (CtlException e) {
-            return ctl.refuse(e.problem());
+            return ctl.usageError(e.problem());
         }
         return withName(argument, (session, name) -> {
-            session.ask(client -> change.of(client.auth(), name, access, List.of(path)));
+            session.send(client -> change.of(client.auth(), name, access, List.of(path)));
             return ctl.done("Role " + name + " updated");
         });
     }
@@ -170,7 +170,7 @@ final class RoleCommand extends CommandGroup {
     /** As in etcdctl, any error is taken to mean that the role does not exist. */
     private static boolean exists(CtlSession session, String name) throws CtlException, InterruptedException {
         try {
-            session.ask(client -> client.auth().role(name));
+            session.send(client -> client.auth().role(name));
             return true;
         } catch (EtcdException _) {
             return false;

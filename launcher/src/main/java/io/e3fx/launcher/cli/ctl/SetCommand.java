@@ -55,7 +55,7 @@ final class SetCommand implements Callable<Integer> {
             String value = Arguments.value(arguments, ctl.console().in());
             Optional<Guard.Matches> condition = ConditionOptions.condition(prevValue, prevIndex);
             ctl.output()
-                    .changed(session.ask(client -> condition.isPresent()
+                    .changed(session.send(client -> condition.isPresent()
                             ? client.compareAndSwap(key, value, condition.get(), time.ttl())
                             : client.set(key, value, time.ttl())));
             return CtlExitCode.OK;

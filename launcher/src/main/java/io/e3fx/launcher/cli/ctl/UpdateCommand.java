@@ -35,7 +35,7 @@ final class UpdateCommand implements Callable<Integer> {
         return ctl.existingKey(arguments, session -> {
             String key = Arguments.key(arguments);
             String value = Arguments.value(arguments, ctl.console().in());
-            ctl.output().changed(session.ask(client -> client.update(key, value, time.ttl())));
+            ctl.output().changed(session.send(client -> client.update(key, value, time.ttl())));
             return CtlExitCode.OK;
         });
     }

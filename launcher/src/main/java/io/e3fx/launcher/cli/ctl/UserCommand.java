@@ -65,7 +65,7 @@ final class UserCommand extends CommandGroup {
                 throw CtlException.arguments("the user name must not be empty");
             }
             Credentials user = ConnectionOptions.credentials(text, NEW_PASSWORD, ctl.console());
-            session.ask(client -> client.auth().putUser(user.user(), user.password()));
+            session.send(client -> client.auth().putUser(user.user(), user.password()));
             return ctl.done("User " + user.user() + " created");
         });
     }
@@ -73,7 +73,7 @@ final class UserCommand extends CommandGroup {
     @Command(name = "get", description = "Show the roles of a user.")
     int get(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
-            User user = session.ask(client -> client.auth().user(name)).value();
+            User user = session.send(client -> client.auth().user(name)).value();
             ctl.done("User: " + user.name());
             // One more space for each role, as etcdctl prints it.
             return ctl.done("Roles: " + " ".repeat(user.roles().size()) + String.join(" ", user.roles()));
@@ -83,7 +83,7 @@ final class UserCommand extends CommandGroup {
     @Command(name = "list", description = "List all users.")
     int list(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments) throws InterruptedException {
         return withoutArguments(arguments, session -> {
-            for (User user : session.ask(client -> client.auth().users()).value()) {
+            for (User user : session.send(client -> client.auth().users()).value()) {
                 ctl.done(user.name());
             }
             return CtlExitCode.OK;
@@ -93,7 +93,7 @@ final class UserCommand extends CommandGroup {
     @Command(name = "remove", description = "Remove a user.")
     int remove(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
-            session.ask(client -> client.auth().removeUser(name));
+            session.send(client -> client.auth().removeUser(name));
             return ctl.done("User " + name + " removed");
         });
     }
@@ -112,21 +112,21 @@ final class UserCommand extends CommandGroup {
     int passwd(@Mixin NameArgument argument) throws InterruptedException {
         return withName(argument, (session, name) -> {
             String password = ctl.console().readPassword(NEW_PASSWORD);
-            if (session.ask(client -> client.auth().users()).value().stream()
+            if (session.send(client -> client.auth().users()).value().stream()
                     .noneMatch(user -> user.name().equals(name))) {
                 return ctl.fail("auth: User " + name + " does not exist.");
             }
-            session.ask(client -> client.auth().putUser(name, password));
+            session.send(client -> client.auth().putUser(name, password));
             return ctl.done("Password updated");
         });
     }
 
     private int change(Roles roles, NameArgument argument, Change change) throws InterruptedException {
         if (roles.names.isEmpty()) {
-            return ctl.refuse("No roles specified; please use `--roles`");
+            return ctl.usageError("No roles specified; please use `--roles`");
         }
         return withName(argument, (session, name) -> {
-            session.ask(client -> change.of(client.auth(), name, roles.names));
+            session.send(client -> change.of(client.auth(), name, roles.names));
             return ctl.done("User " + name + " updated");
         });
     }

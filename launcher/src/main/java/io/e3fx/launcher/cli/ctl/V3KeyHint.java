@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v3.V3Client;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.messages.RangeRequest;
@@ -18,12 +18,12 @@ final class V3KeyHint {
 
     /** Asks the member that reported the key missing. Empty after any other failure, and when v3 cannot be read. */
     static Optional<String> of(EtcdException failure, String key, ClientOptions options) throws InterruptedException {
-        if (!(failure instanceof RefusedException refused) || !refused.is(Reason.NOT_FOUND)) {
+        if (!(failure instanceof RejectedException rejected) || !rejected.is(Reason.NOT_FOUND)) {
             return Optional.empty();
         }
         // --debug prints curl commands, and gRPC calls have none.
         try (V3Client client =
-                new V3Client(List.of(refused.endpoint().orElseThrow()), options.withListener((_, _, _) -> {}))) {
+                new V3Client(List.of(rejected.endpoint().orElseThrow()), options.withListener((_, _, _) -> {}))) {
             // foo and /foo are one key in v2, and two in v3.
             for (String name : List.of(key, key.startsWith("/") ? key.substring(1) : "/" + key)) {
                 if (exists(client, name)) {
@@ -43,6 +43,6 @@ final class V3KeyHint {
                 .setCountOnly(true)
                 .setSerializable(true)
                 .build();
-        return client.calls().ask(V3Method.RANGE, request).value().getCount() > 0;
+        return client.calls().call(V3Method.RANGE, request).value().getCount() > 0;
     }
 }

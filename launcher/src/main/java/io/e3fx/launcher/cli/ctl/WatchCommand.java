@@ -49,13 +49,13 @@ final class WatchCommand implements Callable<Integer> {
             String key = Arguments.key(arguments);
             Watch next = options.watch(key);
             try (UntilInterrupted _ = new UntilInterrupted(ctl.console())) {
-                boolean isOver = false;
-                while (!isOver) {
+                boolean isDone = false;
+                while (!isDone) {
                     Reply<Event> reply = session.client().await(next);
                     next = next.from(reply.value().node().modRevision() + 1);
                     if (!reply.value().node().isDirectory()) {
                         print(reply);
-                        isOver = !forever || ctl.console().isCut();
+                        isDone = !forever || ctl.console().isOutputClosed();
                     }
                 }
                 return CtlExitCode.OK;

@@ -78,15 +78,15 @@ public final class Console {
      *
      * @return whether the next line of standard input is "y" or "yes"
      */
-    public boolean confirm(String question) throws IOException {
-        out.print(question + " [y/N] ");
+    public boolean confirm(String promptText) throws IOException {
+        out.print(promptText + " [y/N] ");
         out.flush();
-        String answer = readLine().trim().toLowerCase(Locale.ROOT);
-        return answer.equals("y") || answer.equals("yes");
+        String reply = readLine().trim().toLowerCase(Locale.ROOT);
+        return reply.equals("y") || reply.equals("yes");
     }
 
     /** Returns whether writing the output has failed, as it does on a broken pipe. */
-    public boolean isCut() {
+    public boolean isOutputClosed() {
         return out.checkError();
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CompletionTest {
 
     /** Scripts that print one completion candidate per line. The zsh script intercepts the completion functions. */
-    private static final Map<Completion.Shell, String> ASK =
+    private static final Map<Completion.Shell, String> DRIVERS =
             Map.of(Completion.Shell.BASH, """
                     source "$SCRIPT"
                     COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1))
@@ -73,7 +73,7 @@ class CompletionTest {
     private Path home;
 
     @BeforeEach
-    void found() throws Exception {
+    void createClusters() throws Exception {
         for (String cluster : List.of("default", "demo", "dev.2")) {
             ClusterFixture.prepare(home.resolve("clusters").resolve(cluster));
         }
@@ -85,18 +85,18 @@ class CompletionTest {
 
     @ParameterizedTest
     @EnumSource
-    void commandsAreOffered(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "")).contains("up", "run", "ctl", "etcdctl", "node", "app", "ls");
-        assertThat(offered(shell, "etcdctl", "endpoint", "")).containsExactlyInAnyOrder("health", "status");
-        assertThat(offered(shell, "st")).containsExactlyInAnyOrder("start", "stop", "status");
-        assertThat(offered(shell, "ctl", "member", "")).containsExactlyInAnyOrder("add", "list", "remove", "update");
+    void completesCommands(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "")).contains("up", "run", "ctl", "etcdctl", "node", "app", "ls");
+        assertThat(candidates(shell, "etcdctl", "endpoint", "")).containsExactlyInAnyOrder("health", "status");
+        assertThat(candidates(shell, "st")).containsExactlyInAnyOrder("start", "stop", "status");
+        assertThat(candidates(shell, "ctl", "member", "")).containsExactlyInAnyOrder("add", "list", "remove", "update");
     }
 
     @ParameterizedTest
     @EnumSource
-    void optionsAreOfferedWhereTheyBelong(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "up", "--d")).containsExactly("--detach");
-        assertThat(offered(shell, "up", "--"))
+    void completesOptionsOfCurrentCommand(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "up", "--d")).containsExactly("--detach");
+        assertThat(candidates(shell, "up", "--"))
                 .containsExactlyInAnyOrder(
                         "--base-port",
                         "--cluster",
@@ -108,18 +108,18 @@ class CompletionTest {
                         "--members",
                         "--memory",
                         "--yes");
-        assertThat(offered(shell, "ls", "-")).contains("--json").doesNotContain("--detach");
+        assertThat(candidates(shell, "ls", "-")).contains("--json").doesNotContain("--detach");
     }
 
     @ParameterizedTest
     @EnumSource
-    void clustersAreOffered(Completion.Shell shell) throws Exception {
+    void completesClusterNames(Completion.Shell shell) throws Exception {
         for (List<String> words : List.of(
                 List.of("up", "d"),
                 List.of("ps", "--json", "d"),
                 List.of("stop", "-c", "d"),
                 List.of("up", "--cluster", "d"))) {
-            assertThat(offered(shell, words.toArray(String[]::new)))
+            assertThat(candidates(shell, words.toArray(String[]::new)))
                     .as(words.toString())
                     .containsExactlyInAnyOrder("default", "demo", "dev.2");
         }
@@ -127,54 +127,54 @@ class CompletionTest {
 
     @ParameterizedTest
     @EnumSource
-    void membersOfTheClusterThatIsMeantAreOffered(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "stop", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
-        assertThat(offered(shell, "logs", "-f", "etcd1", "etc")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
-        assertThat(offered(shell, "stop", "-c", "dev.2", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "other.x");
-        assertThat(offered(shell, "stop", "--cluster", "dev.2", "o")).containsExactly("other.x");
-        assertThat(offered(shell, "stop", "-c", "nosuch", "")).isEmpty();
+    void completesMembersOfSelectedCluster(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "stop", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
+        assertThat(candidates(shell, "logs", "-f", "etcd1", "etc")).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
+        assertThat(candidates(shell, "stop", "-c", "dev.2", "")).containsExactlyInAnyOrder("etcd1", "etcd2", "other.x");
+        assertThat(candidates(shell, "stop", "--cluster", "dev.2", "o")).containsExactly("other.x");
+        assertThat(candidates(shell, "stop", "-c", "nosuch", "")).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "BASH")
-    void aClusterBehindAnEqualsSignCounts(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "stop", "--cluster=dev.2", "o")).containsExactly("other.x");
-        assertThat(offered(shell, "up", "--cluster=de"))
+    void recognizesClusterOptionWithEqualsSign(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "stop", "--cluster=dev.2", "o")).containsExactly("other.x");
+        assertThat(candidates(shell, "up", "--cluster=de"))
                 .allMatch(word -> word.matches("(--cluster=)?de(fault|mo|v\\.2)"))
                 .hasSize(3);
     }
 
     @ParameterizedTest
     @EnumSource(names = "BASH")
-    void bashTakesTheEqualsSignForAWord(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "stop", "--cluster", "=", "dev.2", "o")).containsExactly("other.x");
-        assertThat(offered(shell, "up", "--cluster", "=")).contains("demo");
+    void handlesEqualsSignAsSeparateWordInBash(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "stop", "--cluster", "=", "dev.2", "o")).containsExactly("other.x");
+        assertThat(candidates(shell, "up", "--cluster", "=")).contains("demo");
     }
 
     @ParameterizedTest
     @EnumSource
-    void oneOfAFewWordsIsOffered(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "eject", "--format", "p")).containsExactlyInAnyOrder("powershell", "procfile");
-        assertThat(offered(shell, "env", "-s", "f")).containsExactly("fish");
-        assertThat(offered(shell, "completion", "z")).containsExactly("zsh");
+    void completesEnumValues(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "eject", "--format", "p")).containsExactlyInAnyOrder("powershell", "procfile");
+        assertThat(candidates(shell, "env", "-s", "f")).containsExactly("fish");
+        assertThat(candidates(shell, "completion", "z")).containsExactly("zsh");
     }
 
     @ParameterizedTest
     @EnumSource
-    void filesAreOfferedWhereTheyMayBeMeantAlone(Completion.Shell shell) throws Exception {
-        assertThat(offered(shell, "up", "-m", "")).isEmpty();
-        assertThat(offered(shell, "ls", "")).isEmpty();
-        assertThat(offered(shell, "down", "etcf")).isEmpty();
+    void completesFileNamesOnlyWhereAccepted(Completion.Shell shell) throws Exception {
+        assertThat(candidates(shell, "up", "-m", "")).isEmpty();
+        assertThat(candidates(shell, "ls", "")).isEmpty();
+        assertThat(candidates(shell, "down", "etcf")).isEmpty();
         String file = shell == Completion.Shell.FISH ? "etcfile" : "FILES";
-        assertThat(offered(shell, "node", "--config-file", "etcf")).containsExactly(file);
-        assertThat(offered(shell, "etcdctl", "--cacert", "etcf")).containsExactly(file);
-        assertThat(offered(shell, "run", "etcf")).containsExactly(file);
-        assertThat(offered(shell, "ctl", "--ca-file", "etcf")).containsExactly(file);
+        assertThat(candidates(shell, "node", "--config-file", "etcf")).containsExactly(file);
+        assertThat(candidates(shell, "etcdctl", "--cacert", "etcf")).containsExactly(file);
+        assertThat(candidates(shell, "run", "etcf")).containsExactly(file);
+        assertThat(candidates(shell, "ctl", "--ca-file", "etcf")).containsExactly(file);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"compinit -u -D; source \"$SCRIPT\"", "fpath=(\"$HOME\"/functions $fpath); compinit -u -D"})
-    void zshCompletesWhatIsTypedWhetherItIsSourcedOrAFunction(String setUp) throws Exception {
+    void zshScriptWorksSourcedOrAutoloaded(String setUp) throws Exception {
         Assumptions.assumeTrue(isInstalled("zsh"), "zsh is not installed");
         Path functions = Files.createDirectories(home.resolve("functions"));
         Files.writeString(functions.resolve("_e3fx"), CompletionScripts.of(Completion.Shell.ZSH));
@@ -189,22 +189,22 @@ class CompletionTest {
     }
 
     /** Returns the candidates for the last of the given words, which follow {@code e3fx} on the command line. */
-    private List<String> offered(Completion.Shell shell, String... words) throws IOException, InterruptedException {
+    private List<String> candidates(Completion.Shell shell, String... words) throws IOException, InterruptedException {
         String name = shell.name().toLowerCase(Locale.ROOT);
         Assumptions.assumeTrue(isInstalled(name), name + " is not installed");
         List<String> command = new ArrayList<>(
                 switch (shell) {
-                    case BASH -> List.of("bash", "-c", ASK.get(shell), "bash");
-                    case ZSH -> List.of("zsh", "-fc", ASK.get(shell), "zsh");
-                    case FISH -> List.of("fish", "--no-config", "-c", ASK.get(shell));
+                    case BASH -> List.of("bash", "-c", DRIVERS.get(shell), "bash");
+                    case ZSH -> List.of("zsh", "-fc", DRIVERS.get(shell), "zsh");
+                    case FISH -> List.of("fish", "--no-config", "-c", DRIVERS.get(shell));
                 });
         command.add("e3fx");
         command.addAll(Arrays.asList(words));
         Process process = start(shell, command);
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        return said.lines().filter(line -> !line.isEmpty()).collect(Collectors.toList());
+        return printed.lines().filter(line -> !line.isEmpty()).collect(Collectors.toList());
     }
 
     private Process start(Completion.Shell shell, List<String> command) throws IOException {

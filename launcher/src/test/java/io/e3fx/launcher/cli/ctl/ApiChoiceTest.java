@@ -53,7 +53,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"ctl, ''", "etcdctl, 2"})
-    void aCommandOfBothApisUsesV2(String name, String api) throws IOException {
+    void commandInBothApisUsesV2(String name, String api) throws IOException {
         try (FakeMember v2 = new FakeMember(
                 (_, out) -> FakeMember.write(
                         out,
@@ -69,7 +69,7 @@ class ApiChoiceTest {
     }
 
     @Test
-    void anUnsupportedV3CommandIsNamed() {
+    void reportsUnsupportedV3Command() {
         assertThat(run(Map.of(), "ctl snapshot save file").err())
                 .startsWith("Error: snapshot is not supported by e3fx");
     }

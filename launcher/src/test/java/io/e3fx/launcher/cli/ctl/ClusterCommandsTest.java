@@ -12,23 +12,23 @@ import org.junit.jupiter.api.Test;
 /** Covers what the comparison with etcdctl does not: unhealthy members, and intentional differences. */
 class ClusterCommandsTest {
 
-    private static final String NOBODY = "http://127.0.0.1:1";
+    private static final String UNREACHABLE = "http://127.0.0.1:1";
 
     private static final String ADDED = "{\"id\":\"e\",\"name\":\"\",\"peerURLs\":[\"http://e:5\"],\"clientURLs\":[]}";
 
     private FakeMember member;
-    private FakeMember sick;
+    private FakeMember unhealthy;
 
     @BeforeEach
     void start() throws IOException {
-        sick = new FakeMember((_, out) -> FakeMember.write(out, 503, "application/json", "", "{\"health\":\"false\"}"));
-        member = new FakeMember((asked, out) -> {
-            String body = switch (asked.line().split(" ")[1]) {
+        unhealthy = new FakeMember((_, out) -> FakeMember.write(out, 503, "application/json", "", "{\"health\":\"false\"}"));
+        member = new FakeMember((request, out) -> {
+            String body = switch (request.line().split(" ")[1]) {
                 case "/v2/members" -> members();
                 case "/v2/auth/users" -> "{\"users\":[{\"user\":\"ann\"}]}";
                 default -> "{\"health\":\"true\"}";
             };
-            switch (asked.line().split(" ")[0]) {
+            switch (request.line().split(" ")[0]) {
                 case "POST" -> FakeMember.write(out, 201, "application/json", "", ADDED);
                 case "DELETE" -> FakeMember.write(out, 410, "application/json", "", "{}");
                 default -> FakeMember.write(out, 200, "application/json", "", body);
@@ -39,11 +39,11 @@ class ClusterCommandsTest {
     @AfterEach
     void stop() throws IOException {
         member.close();
-        sick.close();
+        unhealthy.close();
     }
 
     @Test
-    void healthNamesEachMemberAndWhatIsWrong() {
+    void healthReportsEachMemberAndItsProblem() {
         assertThat(ctl("", "cluster-health"))
                 .isEqualTo(new CtlRun(5, """
                                 member a is healthy: got healthy result from %1$s
@@ -53,16 +53,16 @@ class ClusterCommandsTest {
                                 member c is unreachable: [%3$s] are all unreachable
                                 member d is unreachable: no available published client urls
                                 cluster is degraded
-                                """.formatted(member.endpoint(), sick.endpoint(), NOBODY), ""));
+                                """.formatted(member.endpoint(), unhealthy.endpoint(), UNREACHABLE), ""));
     }
 
     @Test
-    void aMemberThatWasRemovedMeanwhileIsRemoved() {
+    void removalSucceedsIfMemberWasRemovedConcurrently() {
         assertThat(ctl("", "member", "remove", "b")).isEqualTo(new CtlRun(0, "Removed member b from cluster\n", ""));
     }
 
     @Test
-    void aNameInsteadOfAnIdIsExplained() {
+    void suggestsIdWhenGivenMemberName() {
         assertThat(ctl("", "member", "remove", "two")).isEqualTo(new CtlRun(1, "", """
                                 Found a member named two; if this is correct, please use its ID, eg:
                                 \te3fx ctl member remove b
@@ -71,7 +71,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void whatANewMemberIsStartedWithNamesAllMembers() {
+    void memberAddPrintsInitialClusterWithAllMembers() {
         assertThat(ctl("", "member", "add", "e\"five", "http://e:5").out()).endsWith("""
 
                         ETCD_NAME="e\\"five"
@@ -81,18 +81,18 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void thePasswordOfAUserThatDoesNotExistIsNotChanged() {
+    void rejectsPasswordChangeForUnknownUser() {
         assertThat(ctl("secret\n", "user", "passwd", "bob"))
                 .isEqualTo(new CtlRun(1, "New password: \n", "auth: User bob does not exist.\n"));
         assertThat(member.lines()).noneMatch(line -> line.startsWith("PUT"));
     }
 
     @Test
-    void backupIsRefusedWhateverItsOptions() {
-        CtlRun ran = ctl("", "backup", "--data-dir", "a", "--backup-dir=b", "--with-v3");
+    void rejectsBackupWithAnyOptions() {
+        CtlRun runResult = ctl("", "backup", "--data-dir", "a", "--backup-dir=b", "--with-v3");
 
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err()).startsWith("backup is not supported").hasLineCount(1);
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.err()).startsWith("backup is not supported").hasLineCount(1);
         assertThat(member.requests()).isEmpty();
     }
 
@@ -103,7 +103,7 @@ class ClusterCommandsTest {
         {"id":"b","name":"two","peerURLs":["http://b:2"],"clientURLs":["%3$s","%2$s"]},
         {"id":"c","name":"three","peerURLs":["http://c:3"],"clientURLs":["%3$s"]},
         {"id":"d","name":"","peerURLs":["http://d:4"],"clientURLs":[]}]}
-        """.formatted(member.endpoint(), sick.endpoint(), NOBODY);
+        """.formatted(member.endpoint(), unhealthy.endpoint(), UNREACHABLE);
     }
 
     private CtlRun ctl(String input, String... arguments) {

@@ -29,9 +29,9 @@ class ConnectionTest {
 
     @BeforeEach
     void start() throws IOException {
-        member = new FakeMember((asked, out) -> {
-            boolean isMembers = asked.line().contains(" /v2/members");
-            (isMembers ? members : keys).get().answer(asked, out);
+        member = new FakeMember((request, out) -> {
+            boolean isMembers = request.line().contains(" /v2/members");
+            (isMembers ? members : keys).get().respond(request, out);
         });
     }
 
@@ -41,20 +41,20 @@ class ConnectionTest {
     }
 
     @Test
-    void aPasswordMayStandWithTheName() {
+    void acceptsPasswordInUsernameOption() {
         assertThat(ctl("", "-u", "root:a:b", "get", "/k").out()).isEqualTo("v\n");
         assertThat(authorization()).isEqualTo("Basic cm9vdDphOmI=");
     }
 
     @Test
-    void aMissingPasswordIsAskedFor() {
+    void promptsForMissingPassword() {
         assertThat(ctl("secret\nrest", "-u", "root", "set", "/k")).isEqualTo(new CtlRun(0, "Password: \nv\n", ""));
         assertThat(authorization()).isEqualTo("Basic cm9vdDpzZWNyZXQ=");
         assertThat(member.requests().getLast().body()).isEqualTo("value=rest");
     }
 
     @Test
-    void theUserMayStandInTheEnvironment() {
+    void readsUserFromEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", url(), "ETCDCTL_USERNAME", "root:secret");
 
         assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
@@ -62,7 +62,7 @@ class ConnectionTest {
     }
 
     @Test
-    void anOptionCountsBeforeTheEnvironment() {
+    void optionOverridesEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", "http://127.0.0.1:1");
 
         assertThat(CtlRun.of("", environment, "ctl", "-C", url(), "get", "/k").status())
@@ -71,23 +71,23 @@ class ConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS"})
-    void endpointsMayStandInTheEnvironment(String variable) {
+    void readsEndpointsFromEnvironment(String variable) {
         assertThat(CtlRun.of("", Map.of(variable, url()), "ctl", "get", "/k").status())
                 .isZero();
     }
 
     @Test
-    void discoveryIsRefusedWithWhatToDoInstead() {
-        String refusal = "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]\n";
+    void rejectsDiscoveryAndSuggestsAlternative() {
+        String rejection = "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]\n";
         Map<String, String> environment = Map.of("ETCDCTL_DISCOVERY_SRV", "example.org");
 
-        assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CtlRun(1, "", refusal));
-        assertThat(CtlRun.of("", environment, "ctl", "ls")).isEqualTo(new CtlRun(1, "", refusal));
+        assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CtlRun(1, "", rejection));
+        assertThat(CtlRun.of("", environment, "ctl", "ls")).isEqualTo(new CtlRun(1, "", rejection));
         assertThat(ctl("", "--insecure-discovery", "get", "/k").status()).isZero();
     }
 
     @Test
-    void missingFilesOfCertificatesAreNamed() {
+    void reportsMissingCertificateFiles() {
         assertThat(ctl("", "--ca-file", "/no/such.pem", "ls"))
                 .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "/no/such.pem", "ls"))
@@ -98,7 +98,7 @@ class ConnectionTest {
     }
 
     @Test
-    void aMemberThatDoesNotAnswerInTimeIsGivenUp() throws Exception {
+    void timesOutOnUnresponsiveMember() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         keys.set((_, _) -> await(never));
 
@@ -114,7 +114,7 @@ class ConnectionTest {
     }
 
     @Test
-    void theTotalTimeCountsForLearningTheMembersToo() {
+    void totalTimeoutAppliesToMemberDiscovery() {
         CountDownLatch never = new CountDownLatch(1);
         members.set((_, _) -> await(never));
 
@@ -124,14 +124,14 @@ class ConnectionTest {
     }
 
     @Test
-    void aMemberThatCannotListTheMembersIsAskedAllTheSame() {
+    void usesGivenEndpointIfMemberDiscoveryFails() {
         members.set((_, out) -> FakeMember.write(out, 503, "text/plain", "", "busy\n"));
 
         assertThat(ctl("", "get", "/k")).isEqualTo(new CtlRun(0, "v\n", ""));
     }
 
     @Test
-    void aClusterThatPublishesNoClientUrlIsNotAsked() {
+    void failsIfClusterPublishesNoClientUrls() {
         members.set((_, out) -> advertise(out, ""));
 
         assertThat(ctl("", "get", "/k"))
@@ -145,23 +145,23 @@ class ConnectionTest {
     }
 
     @Test
-    void aWriteThatMayHaveBeenDoneIsNotRepeated() {
+    void doesNotRetryWriteWithUnknownOutcome() {
         members.set((_, out) -> advertise(out, "\"" + url() + "\",\"" + url() + "/\""));
         keys.set((_, _) -> FakeMember.Script.cut());
 
-        CtlRun ran = ctl("", "set", "/k", "v");
+        CtlRun runResult = ctl("", "set", "/k", "v");
 
-        assertThat(ran.status()).isEqualTo(4);
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(4);
+        assertThat(runResult.err())
                 .startsWith("Error:  client: etcd cluster is unavailable or misconfigured; error #0: " + url())
                 .endsWith("The request may have been applied anyway: check before you retry.\n");
         assertThat(member.lines()).containsExactly("GET /v2/members", "PUT /v2/keys/k");
     }
 
     @Test
-    void aReadIsRepeatedOnAnotherMember() {
+    void retriesReadOnAnotherMember() {
         members.set((_, out) -> advertise(out, "\"" + url() + "\",\"" + url() + "/\""));
-        keys.set((asked, out) -> {
+        keys.set((request, out) -> {
             if (member.requests().size() == 2) {
                 FakeMember.Script.cut();
             }

@@ -27,10 +27,10 @@ class CtlTest {
 
     @BeforeEach
     void start() throws IOException {
-        member = new FakeMember((asked, out) -> {
-            if (asked.line().startsWith("GET /v2/members/leader ")) {
-                leader.get().answer(asked, out);
-            } else if (asked.line().startsWith("GET /v2/members ")) {
+        member = new FakeMember((request, out) -> {
+            if (request.line().startsWith("GET /v2/members/leader ")) {
+                leader.get().respond(request, out);
+            } else if (request.line().startsWith("GET /v2/members ")) {
                 String url = "\"" + member.endpoint() + "\"";
                 json(
                         out,
@@ -44,7 +44,7 @@ class CtlTest {
                                 + "[\"http://c:1\"],\"clientURLs\":[]},{\"id\":\"d2\",\"name\":\"\",\"peerURLs\":[\"http://d:1\"],"
                                 + "\"clientURLs\":[]}]}\n");
             } else {
-                keys.get().answer(asked, out);
+                keys.get().respond(request, out);
             }
         });
     }
@@ -55,7 +55,7 @@ class CtlTest {
     }
 
     @Test
-    void memberListShowsOneMemberALine() {
+    void memberListPrintsOneMemberPerLine() {
         assertThat(ctl("member", "list"))
                 .isEqualTo(new CtlRun(
                         0,
@@ -73,11 +73,11 @@ class CtlTest {
     void memberListWithoutALeaderFails() {
         leader.set((_, out) -> json(out, 503, "{\"message\":\"During election\"}"));
 
-        CtlRun ran = ctl("member", "list");
+        CtlRun runResult = ctl("member", "list");
 
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.out()).isEmpty();
-        assertThat(ran.err()).startsWith("Failed to get leader:  client: etcd cluster is unavailable");
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.out()).isEmpty();
+        assertThat(runResult.err()).startsWith("Failed to get leader:  client: etcd cluster is unavailable");
     }
 
     @Test
@@ -88,7 +88,7 @@ class CtlTest {
 
     @Test
     void getPrintsTheValue() {
-        answer(
+        respond(
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"é\\nb\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -104,7 +104,7 @@ class CtlTest {
 
     @Test
     void getOfADirectoryFailsWithStatus1() {
-        answer(
+        respond(
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -112,15 +112,15 @@ class CtlTest {
     }
 
     @Test
-    void getOfTheRootNamesNoKey() {
-        answer(200, "{\"action\":\"get\",\"node\":{\"dir\":true}}");
+    void getOfRootReportsEmptyKeyName() {
+        respond(200, "{\"action\":\"get\",\"node\":{\"dir\":true}}");
 
         assertThat(ctl("get", "/")).isEqualTo(new CtlRun(1, "", ": is a directory\n"));
     }
 
     @Test
     void aMissingKeyFailsWithStatus4() {
-        answer(404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
+        respond(404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
 
         assertThat(ctl("get", "/missing")).isEqualTo(new CtlRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
     }
@@ -134,7 +134,7 @@ class CtlTest {
 
     @Test
     void setPrintsWhatWasStored() {
-        answer(
+        respond(
                 201,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v w\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -144,7 +144,7 @@ class CtlTest {
 
     @Test
     void setTakesTtlAndConditions() {
-        answer(
+        respond(
                 200,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -156,7 +156,7 @@ class CtlTest {
 
     @Test
     void setTakesValuesThatBeginWithAHyphen() {
-        answer(
+        respond(
                 200,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"-v\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -167,7 +167,7 @@ class CtlTest {
 
     @Test
     void setReadsTheValueFromStandardInputWithoutChangingIt() {
-        answer(
+        respond(
                 200,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v\\n\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -178,8 +178,8 @@ class CtlTest {
     }
 
     @Test
-    void lsPrintsKeysInTheOrderOfTheAnswer() {
-        answer(
+    void lsPrintsKeysInResponseOrder() {
+        respond(
                 200,
                 "{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":["
                         + "{\"key\":\"/b\",\"dir\":true,\"nodes\":[{\"key\":\"/b/x\",\"value\":\"1\",\"modifiedIndex\":1,"
@@ -194,7 +194,7 @@ class CtlTest {
 
     @Test
     void lsOfAKeyPrintsTheKey() {
-        answer(
+        respond(
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -202,9 +202,9 @@ class CtlTest {
     }
 
     @Test
-    void nobodyToConnectToIsStatus2() throws IOException {
-        String first = nobody();
-        String second = nobody();
+    void unreachableClusterFailsWithStatus2() throws IOException {
+        String first = unreachable();
+        String second = unreachable();
 
         assertThat(run("", "ctl", "-C", "http://" + first + ",http://" + second, "get", "/k"))
                 .isEqualTo(new CtlRun(2, "", """
@@ -218,15 +218,15 @@ class CtlTest {
     }
 
     @Test
-    void withoutSyncNobodyToConnectToIsStatus4() throws IOException {
-        assertThat(run("", "ctl", "--no-sync", "-C", "http://" + nobody(), "get", "/k")
+    void unreachableClusterWithNoSyncFailsWithStatus4() throws IOException {
+        assertThat(run("", "ctl", "--no-sync", "-C", "http://" + unreachable(), "get", "/k")
                         .status())
                 .isEqualTo(4);
     }
 
     @Test
-    void aClusterWithoutALeaderIsToldAsEtcdctlDoes() {
-        answer(500, "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"timed out\",\"index\":0}\n");
+    void reportsMissingLeaderLikeEtcdctl() {
+        respond(500, "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"timed out\",\"index\":0}\n");
 
         String line = "error #0: client: etcd member " + member.endpoint() + " has no leader\n";
         assertThat(run("", "ctl", "--no-sync", "-C", member.endpoint().toString(), "get", "/k"))
@@ -237,7 +237,7 @@ class CtlTest {
     }
 
     @Test
-    void anotherKindOfServerIsToldAsEtcdctlDoes() {
+    void reportsNonEtcdServerLikeEtcdctl() {
         keys.set((_, out) -> FakeMember.write(out, 404, "text/plain", "", "404 page not found\n"));
 
         assertThat(ctl("get", "/k"))
@@ -249,8 +249,8 @@ class CtlTest {
     }
 
     @Test
-    void endpointsComeFromTheEnvironmentToo() {
-        answer(
+    void readsEndpointsFromEnvironment() {
+        respond(
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"v\",\"modifiedIndex\":1,\"createdIndex\":1}}");
         Map<String, String> environment =
@@ -262,7 +262,7 @@ class CtlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-C", "--endpoints", "-endpoints", "--peers", "--endpoint"})
-    void endpointsHaveSeveralNames(String option) {
+    void acceptsAliasesOfEndpointsOption(String option) {
         assertThat(run("", "ctl", option, member.endpoint().toString(), "member", "list")
                         .status())
                 .isZero();
@@ -282,7 +282,7 @@ class CtlTest {
                 .isEqualTo(new CtlRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl member --help\n"));
     }
 
-    private void answer(int status, String json) {
+    private void respond(int status, String json) {
         keys.set((_, out) -> json(out, status, json));
     }
 
@@ -303,7 +303,7 @@ class CtlTest {
         return CtlRun.of(input, Map.of(), arguments);
     }
 
-    private static String nobody() throws IOException {
+    private static String unreachable() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return "127.0.0.1:" + socket.getLocalPort();
         }

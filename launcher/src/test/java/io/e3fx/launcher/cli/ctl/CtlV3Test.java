@@ -77,7 +77,7 @@ class CtlV3Test {
                 "member remove bd0       | Cluster/MemberRemove | {'ID':'3024'}",
                 "compaction 5 --physical | KV/Compact           | {'revision':'5','physical':true}"
             })
-    void argumentsBecomeAMessage(String arguments, String method, String body) throws IOException {
+    void translatesArgumentsIntoRequest(String arguments, String method, String body) throws IOException {
         assertThat(ctl(arguments.split(" +")).status()).isZero();
 
         assertThat(member.calls().getLast().method()).isEqualTo(method);
@@ -112,11 +112,11 @@ class CtlV3Test {
 
     @ParameterizedTest
     @CsvSource({"--debug", "--discovery-srv=x", "--insecure-skip-tls-verify"})
-    void flagsThatOnlyEtcdctlHasAreRefusedByName(String flag) {
-        CtlRun ran = ctl("get", "a", flag);
+    void rejectsUnsupportedEtcdctlFlags(String flag) {
+        CtlRun runResult = ctl("get", "a", flag);
 
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.err())
                 .startsWith("Error: " + flag.split("=")[0] + " is not supported by e3fx; use etcd's own etcdctl");
     }
 
@@ -141,10 +141,10 @@ class CtlV3Test {
         member.respond(Status.OK, RangeResponse.getDefaultInstance());
         member.respond(Status.OK, nospace());
 
-        CtlRun ran = ctl("endpoint", "health");
+        CtlRun runResult = ctl("endpoint", "health");
 
-        assertThat(ran.status()).isEqualTo(1);
-        assertThat(ran.err())
+        assertThat(runResult.status()).isEqualTo(1);
+        assertThat(runResult.err())
                 .endsWith(
                         " is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE \nError: unhealthy cluster\n");
     }
@@ -159,13 +159,13 @@ class CtlV3Test {
     }
 
     @Test
-    void commandsThatOnlyEtcdctlHasAreRefusedByName() {
+    void rejectsUnsupportedEtcdctlCommands() {
         assertThat(ctl("snapshot", "save", "x").err())
                 .startsWith("Error: snapshot is not supported by e3fx; use etcd's own etcdctl");
     }
 
     @Test
-    void flagsStandBeforeTheCommandOrBehindIt() {
+    void acceptsFlagsBeforeOrAfterCommand() {
         CtlRun before =
                 CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
         CtlRun behind =
@@ -180,10 +180,10 @@ class CtlV3Test {
                 Status.OK,
                 TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build());
 
-        CtlRun ran = CtlRun.of(
+        CtlRun runResult = CtlRun.of(
                 "val(\"a\\x00\") = \"b\"\nmod(\"a\") > \"1\"\n\nput a 'b c'\n\ndel a\n\n", environment(), "ctl", "txn");
 
-        assertThat(ran).isEqualTo(new CtlRun(0, "SUCCESS\n", ""));
+        assertThat(runResult).isEqualTo(new CtlRun(0, "SUCCESS\n", ""));
         assertThat(lastRequest(member))
                 .isEqualTo("{'compare':[{'target':'VALUE','key':'YQA=','value':'Yg=='},"
                         + "{'result':'GREATER','target':'MOD','key':'YQ==','mod_revision':'1'}],"
@@ -207,7 +207,7 @@ class CtlV3Test {
     }
 
     @Test
-    void aMemberWithoutQuorumIsReportedInEtcdsWords() {
+    void reportsMissingQuorumWithEtcdsMessage() {
         member.respond(Status.UNAVAILABLE.withDescription("etcdserver: request timed out"));
 
         assertThat(ctl("get", "a"))
@@ -216,15 +216,15 @@ class CtlV3Test {
     }
 
     @Test
-    void aClosedPortIsReportedAsRefused() {
-        String nobody = "http://127.0.0.1:" + FreePorts.next();
+    void reportsClosedPortAsConnectionRefused() {
+        String unreachable = "http://127.0.0.1:" + FreePorts.next();
 
-        assertThat(ctl("put", "a", "b", "--endpoints=" + nobody))
-                .isEqualTo(new CtlRun(1, "", "Error: " + nobody + ": connection refused\n"));
+        assertThat(ctl("put", "a", "b", "--endpoints=" + unreachable))
+                .isEqualTo(new CtlRun(1, "", "Error: " + unreachable + ": connection refused\n"));
     }
 
     @Test
-    void aWriteWithAnUnknownOutcomeIsNotRepeated() {
+    void doesNotRetryWriteWithUnknownOutcome() {
         member.respond(STOPPED);
 
         assertThat(ctl("put", "a", "b", bothEndpoints()).status()).isEqualTo(1);
@@ -248,15 +248,15 @@ class CtlV3Test {
         member.respond(STOPPED);
         second.respond(Status.OK, created(), canceled());
 
-        CtlRun ran = ctl("watch", "a", "--rev=2", bothEndpoints());
+        CtlRun runResult = ctl("watch", "a", "--rev=2", bothEndpoints());
 
-        assertThat(ran.out()).isEqualTo("PUT\na\nb\n");
-        assertThat(ran.status()).isEqualTo(5);
+        assertThat(runResult.out()).isEqualTo("PUT\na\nb\n");
+        assertThat(runResult.status()).isEqualTo(5);
         assertThat(lastRequest(second)).isEqualTo("{'create_request':{'key':'YQ==','start_revision':'4'}}");
     }
 
     @Test
-    void aLargeWatchResponseIsPrintedAsOneWithItsHeader() {
+    void printsLargeWatchResponseAsOneMessageWithHeader() {
         member.respond(Status.OK, created(), events(3, "b".repeat(700_000)), canceled());
 
         List<String> lines = ctl("watch", "a", "-w", "json").out().lines().toList();

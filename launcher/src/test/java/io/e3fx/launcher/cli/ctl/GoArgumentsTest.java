@@ -52,7 +52,7 @@ class GoArgumentsTest {
         "member,member",
         "member list,member list --"
     })
-    void argumentsAreReadAsEtcdctlReadsThem(String typed, String canonical) {
+    void parsesArgumentsLikeEtcdctl(String typed, String canonical) {
         assertThat(read(typed)).isEqualTo(List.of(canonical.split(" ")));
     }
 
@@ -66,7 +66,7 @@ class GoArgumentsTest {
         "-o,flag needs an argument: -o",
         "ls --sort=maybe,invalid boolean value \"maybe\" for -sort: parse error"
     })
-    void whatCannotBeReadIsSaid(String typed, String problem) {
+    void reportsInvalidArguments(String typed, String problem) {
         assertThatThrownBy(() -> read(typed))
                 .isInstanceOf(ParameterException.class)
                 .hasMessage(problem);
@@ -74,7 +74,7 @@ class GoArgumentsTest {
 
     @ParameterizedTest
     @CsvSource({"nosuch", "nosuch --option", "member nosuch"})
-    void aCommandThatDoesNotExistIsNamed(String typed) {
+    void reportsUnknownCommand(String typed) {
         assertThatThrownBy(() -> read(typed))
                 .isInstanceOfSatisfying(
                         UnmatchedArgumentException.class,
@@ -82,7 +82,7 @@ class GoArgumentsTest {
     }
 
     @Test
-    void anEmptyArgumentIsAnArgument() {
+    void preservesEmptyArgument() {
         assertThat(GoArguments.canonical(ctl, List.of("set", "", ""))).containsExactly("set", "--", "", "");
     }
 

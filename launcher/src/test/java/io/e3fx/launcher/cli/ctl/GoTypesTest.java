@@ -16,13 +16,13 @@ class GoTypesTest {
 
     @ParameterizedTest
     @CsvSource({"0,0", "7,7", "-7,-7", "+7,7", "0x1F,31", "010,8", "-0b11,-3", "0o17,15"})
-    void wholeNumbersMayHaveAnotherBase(String text, long value) {
+    void parsesIntegersWithBasePrefix(String text, long value) {
         assertThat(number.convert(text)).isEqualTo(value);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "1.5", "abc", "--1", "0x", "09", "9223372036854775808", "1 "})
-    void whatIsNoWholeNumberIsSaid(String text) {
+    void rejectsInvalidIntegers(String text) {
         assertThatThrownBy(() -> number.convert(text))
                 .isInstanceOf(TypeConversionException.class)
                 .hasMessage("'" + text + "' is not an integer");
@@ -42,13 +42,13 @@ class GoTypesTest {
         "3ns,PT0.000000003S",
         "-1s,PT-1S"
     })
-    void durationsHaveUnits(String text, Duration value) {
+    void parsesDurationsWithUnits(String text, Duration value) {
         assertThat(time.convert(text)).isEqualTo(value);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "s", "5 s", "5x", "1s1", "999999999999h"})
-    void whatIsNoDurationIsSaid(String text) {
+    void rejectsInvalidDurations(String text) {
         assertThatThrownBy(() -> time.convert(text))
                 .isInstanceOf(TypeConversionException.class)
                 .hasMessage("'" + text + "' is not a duration such as 5s or 1m30s");

@@ -50,7 +50,7 @@ class EjectionTest {
     }
 
     @Test
-    void theShellScriptQuotesWhatAShellWouldChange() {
+    void shellScriptQuotesSpecialCharacters() {
         assertThat(EJECTION.text(Format.SH))
                 .startsWith("#!/bin/sh\n")
                 .contains(
@@ -70,13 +70,13 @@ class EjectionTest {
     }
 
     @Test
-    void processesOfAProcfileHaveNamesWithoutDots() {
+    void procfileProcessNamesHaveNoDots() {
         assertThat(ejection("demo", "a.b", "a_b", "a-b").text(Format.PROCFILE))
                 .contains("\na_b: ", "\na_b_: ", "\na-b: ");
     }
 
     @Test
-    void thePowershellScriptIsAsciiWhateverIsInThePaths() {
+    void powershellScriptIsAsciiForAnyPath() {
         String text = EJECTION.text(Format.POWERSHELL);
 
         assertThat(text)
@@ -86,7 +86,7 @@ class EjectionTest {
     }
 
     @Test
-    void aContainerHasTheMembersCommandAndAllFilesThatItNames() {
+    void containerRunsMemberCommandAndMountsItsFiles() {
         Map<?, ?> service = service(EJECTION, "etcd2");
 
         List<String> entrypoint = strings(service.get("entrypoint"));
@@ -116,7 +116,7 @@ class EjectionTest {
     }
 
     @Test
-    void aContainerLeavesOutTheCacheThatAnotherJavaMade() {
+    void containerOmitsAotCache() {
         assertThat(command(0)).anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
 
         assertThat(strings(service(EJECTION, "etcd1").get("entrypoint")))
@@ -124,7 +124,7 @@ class EjectionTest {
     }
 
     @Test
-    void aContainerIsTheOwnersOnThisMachinesNetwork() {
+    void containerRunsAsDataOwnerOnHostNetwork() {
         Map<?, ?> service = service(EJECTION, "etcd1");
 
         assertThat(service.get("network_mode")).isEqualTo("host");
@@ -137,7 +137,7 @@ class EjectionTest {
     /** Uses Docker Compose's pattern for valid project names. */
     @ParameterizedTest
     @CsvSource({"demo", "my.app", "My.App", "my-app", "a_1", "A", "1.2.3-x"})
-    void everyClusterIsAProjectOfItsOwn(String cluster) {
+    void eachClusterGetsUniqueProjectName(String cluster) {
         String project = (String) compose(ejection(cluster, "a")).get("name");
 
         assertThat(project).startsWith("e3fx-").matches("[a-z0-9][a-z0-9_-]*");
@@ -147,7 +147,7 @@ class EjectionTest {
     }
 
     @Test
-    void theUnitsKeepSystemdFromReplacingAnything() {
+    void unitsEscapeSystemdSpecifiersAndVariables() {
         assertThat(EJECTION.text(Format.SYSTEMD))
                 .contains("# e3fx-demo-etcd1.service\n[Unit]\n")
                 .contains("\nExecStart=/jdk/bin/java \"@/lib $$x/node/jvm.options\" ")

@@ -34,14 +34,14 @@ class QuotingTest {
     private static final Pattern POWERSHELL_TERM = Pattern.compile("'((?:[^']|'')*)'|\\[char\\](\\d+)");
 
     @Test
-    void programsOfWindowsTakeTheirCommandLineApartAgain() {
+    void windowsArgumentsRoundTrip() {
         String line = WORDS.stream().map(Quoting::windowsArgument).collect(Collectors.joining(" "));
 
         assertThat(windowsArguments(line)).isEqualTo(WORDS);
     }
 
     @Test
-    void powershellEvaluatesToTheWordInWhateverCodePageItReadsTheFile() {
+    void powershellWordsRoundTripInAnyCodePage() {
         assertThat(WORDS).allSatisfy(word -> {
             String expression = Quoting.powershell(word);
             assertThat(expression).matches("[ -~]*");
@@ -51,25 +51,25 @@ class QuotingTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aShellPassesEachWordOn() throws Exception {
+    void shellWordsRoundTrip() throws Exception {
         String line = WORDS.stream().map(Quoting::sh).collect(Collectors.joining(" "));
         Process script = new ProcessBuilder("/bin/sh").redirectErrorStream(true).start();
         script.getOutputStream().write(("printf '%s\\n' " + line + "\n").getBytes(StandardCharsets.UTF_8));
         script.getOutputStream().close();
 
-        String said = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(said).isEqualTo(String.join("\n", WORDS) + "\n");
+        String printed = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(printed).isEqualTo(String.join("\n", WORDS) + "\n");
     }
 
     @Test
-    void systemdReadsNoSpecifierAndNoVariable() {
+    void escapesSystemdSpecifiersAndVariables() {
         assertThat(Quoting.systemd("50% $HOME")).isEqualTo("\"50%% $$HOME\"");
         assertThat(Quoting.systemd("a\\\"b")).isEqualTo("\"a\\\\\\\"b\"");
         assertThat(Quoting.systemd("")).isEqualTo("\"\"");
     }
 
     @Test
-    void fishHasEscapesOfItsOwn() {
+    void usesFishEscapes() {
         assertThat(Quoting.fish("it's a \\")).isEqualTo("'it\\'s a \\\\'");
     }
 

@@ -30,7 +30,7 @@ class SystemdUnitTest {
 
     /** systemd-analyze checks that the executable exists and that all settings are valid. */
     @Test
-    void systemdFindsNothingWrongWithAUnit() throws Exception {
+    void unitPassesSystemdAnalyze() throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(SYSTEMD_ANALYZE), "systemd-analyze is not installed");
         Path jdk = folder.resolve("50% $HOME");
         Path java = Files.createFile(Files.createDirectories(jdk.resolve("bin")).resolve("java"));
@@ -53,10 +53,10 @@ class SystemdUnitTest {
                 .redirectErrorStream(true);
         builder.environment().put("XDG_RUNTIME_DIR", folder.toString());
         Process verify = builder.start();
-        String said = new String(verify.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(verify.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(verify.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(said).isEmpty();
+        assertThat(printed).isEmpty();
         assertThat(verify.exitValue()).isZero();
     }
 }

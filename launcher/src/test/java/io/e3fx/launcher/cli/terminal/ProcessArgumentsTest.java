@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class ProcessArgumentsTest {
 
     @Test
-    void readableArgumentsStayAsTheyAre() {
+    void leavesDecodableArgumentsUnchanged() {
         List<String> arguments = List.of("ctl", "set", "/é", "");
 
         assertThat(ProcessArguments.readable(arguments)).isSameAs(arguments);
     }
 
     @Test
-    void theLastOnesOfTheCommandLineAreReadAsUtf8() {
+    void decodesTrailingArgumentsAsUtf8() {
         String commandLine = bytes("/opt/java\0-cp\0a b\0Main\0ctl\0set\0/é\0\0");
 
         assertThat(ProcessArguments.last(commandLine, List.of("ctl", "set", "/\ufffd\ufffd", "")))
@@ -24,7 +24,7 @@ class ProcessArgumentsTest {
     }
 
     @Test
-    void aCommandLineThatIsTooShortIsNotBelieved() {
+    void ignoresTooShortCommandLine() {
         List<String> arguments = List.of("\ufffd", "b");
 
         assertThat(ProcessArguments.last(bytes("x\0"), arguments)).isSameAs(arguments);

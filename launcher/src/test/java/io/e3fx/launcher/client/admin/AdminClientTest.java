@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.FakeMember;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.admin.MemberFault.Direction;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class AdminClientTest {
             """;
 
     @Test
-    void whatGoesWrongOnPurposeIsRead() throws Exception {
+    void readsInjectedFaults() throws Exception {
         try (FakeMember member = FakeMember.json(200, FAULTS);
                 AdminClient admin = admin(member)) {
             MemberFaults faults = admin.faults();
@@ -48,13 +48,13 @@ class AdminClientTest {
     }
 
     @Test
-    void ordersGoOutAsTheAdministrationTakesThem() throws Exception {
+    void encodesAdminRequests() throws Exception {
         try (FakeMember member = FakeMember.json(200, "{\"faults\":[],\"clockShiftMillis\":0}");
                 AdminClient admin = admin(member)) {
-            assertThat(admin.begin(new Effect.Drop(), Duration.ofMinutes(1)).isNone())
+            assertThat(admin.inject(new Effect.Drop(), Duration.ofMinutes(1)).isNone())
                     .isTrue();
-            admin.begin(new Effect.Delay(Duration.ofMillis(200)), Duration.ofSeconds(1));
-            admin.begin(new Effect.Refuse(), Duration.ofMillis(5));
+            admin.inject(new Effect.Delay(Duration.ofMillis(200)), Duration.ofSeconds(1));
+            admin.inject(new Effect.Refuse(), Duration.ofMillis(5));
             admin.heal();
             admin.shiftClock(Duration.ofSeconds(-1));
 
@@ -69,12 +69,12 @@ class AdminClientTest {
     }
 
     @Test
-    void aMemberThatDoesNotTakeFaultsRefusesInItsWords() throws Exception {
+    void reportsMembersErrorIfFaultInjectionIsDisabled() throws Exception {
         String message = "this member was started without --fault-injection";
         try (FakeMember member = FakeMember.json(409, "{\"message\":\"" + message + "\"}");
                 AdminClient admin = admin(member)) {
             assertThatThrownBy(admin::faults)
-                    .isInstanceOf(RefusedException.class)
+                    .isInstanceOf(RejectedException.class)
                     .hasMessage(message);
         }
     }

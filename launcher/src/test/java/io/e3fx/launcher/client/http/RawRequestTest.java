@@ -20,7 +20,7 @@ class RawRequestTest {
     }
 
     @Test
-    void whatWentOutIsReadBackAsItWas() {
+    void sentRequestRoundTripsThroughParse() {
         RawRequest request = RawRequest.ofKey("PUT", "/a b/ü+%/c")
                 .query("prevIndex", "3")
                 .form("value", "x=1&y\n+\u00fc\ud83d\ude00")
@@ -31,7 +31,7 @@ class RawRequestTest {
     }
 
     @Test
-    void jsonIsNoForm() {
+    void doesNotParseJsonBodyAsForm() {
         RawRequest request = RawRequest.parse("put", "/v2/auth/users/u", Optional.of("{\"user\":\"a=b&c\"}"));
 
         assertThat(request.bodyText()).contains("{\"user\":\"a=b&c\"}");
@@ -39,7 +39,7 @@ class RawRequestTest {
     }
 
     @Test
-    void whatIsNoTextAndWhatIsNoMethodAreRefused() {
+    void rejectsInvalidUtf8AndUnsupportedMethod() {
         assertThatThrownBy(() -> RawRequest.parse("GET", "/v2/keys/%FF", Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> RawRequest.of("PATCH", "/v2/keys/a")).isInstanceOf(IllegalArgumentException.class);
@@ -49,9 +49,9 @@ class RawRequestTest {
     }
 
     @Test
-    void theAnswerIsWhateverTheMemberSays() throws Exception {
+    void returnsResponseUnchanged() throws Exception {
         try (FakeMember member = FakeMember.json(404, "{\"errorCode\":100}");
-                V2Client client = Clients.client(Clients.nobody(), member.endpoint())) {
+                V2Client client = Clients.client(Clients.unreachable(), member.endpoint())) {
             RawReply reply = client.send(RawRequest.ofKey("GET", "/k").query("quorum", "true"));
 
             assertThat(reply.status()).isEqualTo(404);
@@ -62,7 +62,7 @@ class RawRequestTest {
     }
 
     @Test
-    void aWriteThatGotNoAnswerIsNotRepeated() throws Exception {
+    void doesNotRetryWriteWithoutResponse() throws Exception {
         try (FakeMember cut = new FakeMember((_, _) -> FakeMember.Script.cut());
                 FakeMember other = FakeMember.json(200, "{}");
                 V2Client client = Clients.client(cut.endpoint(), other.endpoint())) {
@@ -73,7 +73,7 @@ class RawRequestTest {
     }
 
     @Test
-    void otherEndpointsAreUsedFromThenOn() throws Exception {
+    void usesUpdatedEndpoints() throws Exception {
         try (FakeMember first = FakeMember.json(200, "{}");
                 FakeMember second = FakeMember.json(200, "{}");
                 V2Client client = Clients.client(first.endpoint())) {

@@ -71,7 +71,7 @@ class TlsFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"client-ec", "client-rsa"})
-    void aClientShowsItsCertificateWhateverTheFormOfItsKey(String name) throws Exception {
+    void presentsClientCertificateWithAnyKeyFormat(String name) throws Exception {
         try (V2Client client = client(files("ca", name, name + "-key"))) {
             assertThat(client.version().value().server()).isEqualTo("3.4.23");
         }
@@ -85,7 +85,7 @@ class TlsFilesTest {
         "client-ec.p12,",
         "client-ec-both.pem,"
     })
-    void aKeyIsOpenedWithItsPasswordAndMayStandBesideTheCertificate(String certificate, @Nullable String key)
+    void decryptsKeyInSeparateOrCombinedFile(String certificate, @Nullable String key)
             throws Exception {
         TlsFiles files = new TlsFiles(
                 Optional.of(resource("ca.pem")),
@@ -104,7 +104,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void aServerThatIsNotCheckedMayHaveAnyCertificateAndName() throws Exception {
+    void acceptsAnyServerCertificateIfVerificationIsDisabled() throws Exception {
         TlsFiles files = new TlsFiles(
                 Optional.empty(),
                 Optional.of(file("client-ec")),
@@ -116,13 +116,13 @@ class TlsFilesTest {
     }
 
     @Test
-    void theKeyOfAnotherCertificateIsNamed() {
+    void reportsKeyThatDoesNotMatchCertificate() {
         assertThatThrownBy(files("ca", "client-ec", "server-key")::context)
                 .hasMessageContaining("server-key.pem: the key does not match the certificate");
     }
 
     @Test
-    void aServerWhoseCertificateIsNotTrustedIsNotAsked() throws Exception {
+    void sendsNoRequestToUntrustedServer() throws Exception {
         try (V2Client client = client(files("client-rsa", "client-rsa", "client-rsa-key"))) {
             assertThatThrownBy(client::version)
                     .isInstanceOfSatisfying(
@@ -132,7 +132,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void aClientWithoutACertificateIsSentAway() throws Exception {
+    void serverRejectsClientWithoutCertificate() throws Exception {
         TlsFiles none = new TlsFiles(Optional.of(file("ca")), Optional.empty(), Optional.empty());
         try (V2Client client = client(none)) {
             assertThatThrownBy(client::version)
@@ -143,7 +143,7 @@ class TlsFilesTest {
 
     /** The server's TLS alert can be lost with the connection if the request arrives before the alert is read. */
     @Test
-    void aConnectionOverTlsThatIsCutMayBeARefusalOfTheCertificate() throws Exception {
+    void reportsTlsDisconnectAsPossibleCertificateRejection() throws Exception {
         SSLContext context = files("ca", "server", "server-key").context();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
                 SSLServerSocket cutting = (SSLServerSocket)
@@ -169,7 +169,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void aCertificateWithoutItsKeyIsRefused() {
+    void rejectsCertificateWithoutKey() {
         TlsFiles half = new TlsFiles(Optional.empty(), Optional.of(file("server")), Optional.empty());
 
         assertThatThrownBy(half::context)
@@ -180,7 +180,7 @@ class TlsFilesTest {
 
     @ParameterizedTest
     @CsvSource({"UTF-8,\uFEFF", "UTF-16LE,\uFEFF", "UTF-16BE,\uFEFF", "windows-1252,Z\u00fcrich"})
-    void aCertificateMayBeSavedOnWindows(String charset, String start) throws IOException {
+    void readsCertificateInWindowsEncodings(String charset, String start) throws IOException {
         String text = start + Files.readString(file("ca")).replace("\n", "\r\n");
         Path saved = Files.write(folder.resolve("ca.pem"), text.getBytes(charset));
 
@@ -188,7 +188,7 @@ class TlsFilesTest {
     }
 
     @Test
-    void aFileThatIsNotWhatItShouldBeIsNamed() throws IOException {
+    void namesInvalidFileInError() throws IOException {
         Path text = Files.writeString(folder.resolve("text"), "nothing");
         Path cut = Files.writeString(
                 folder.resolve("cut"), "-----BEGIN EC PRIVATE KEY-----\nMHcC\n-----END EC PRIVATE KEY-----\n");

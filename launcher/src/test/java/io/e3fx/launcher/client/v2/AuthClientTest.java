@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.client.FakeMember;
 import io.e3fx.launcher.client.Permission.Access;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.User;
 import io.e3fx.launcher.client.v2.AuthClient.Put;
 import java.util.List;
@@ -18,7 +18,7 @@ class AuthClientTest {
             "{\"role\":\"readers\",\"permissions\":{\"kv\":{\"read\":[\"/a/*\",\"/b\"],\"write\":[]}}}";
 
     @Test
-    void usersComeWithTheNamesOfTheirRoles() throws Exception {
+    void listsUsersWithRoleNames() throws Exception {
         try (FakeMember member = FakeMember.json(
                         200, "{\"users\":[{\"user\":\"ann\",\"roles\":[" + READERS + "]},{\"user\":\"bob\"}]}\n");
                 V2Client client = Clients.client(member.endpoint())) {
@@ -28,7 +28,7 @@ class AuthClientTest {
     }
 
     @Test
-    void noUsersAreAnEmptyList() throws Exception {
+    void returnsEmptyListIfThereAreNoUsers() throws Exception {
         try (FakeMember member = FakeMember.json(200, "{\"users\":null}\n");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.auth().users().value()).isEmpty();
@@ -36,7 +36,7 @@ class AuthClientTest {
     }
 
     @Test
-    void rolesComeWithWhatTheyAllow() throws Exception {
+    void listsRolesWithPermissions() throws Exception {
         try (FakeMember member = FakeMember.json(200, "{\"roles\":[" + READERS + "]}\n");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.auth().roles().value())
@@ -46,9 +46,9 @@ class AuthClientTest {
 
     @Test
     void aUserIsCreatedOrChangedByTheSameRequest() throws Exception {
-        try (FakeMember member = new FakeMember((asked, out) -> FakeMember.write(
+        try (FakeMember member = new FakeMember((request, out) -> FakeMember.write(
                         out,
-                        asked.body().contains("new") ? 201 : 200,
+                        request.body().contains("new") ? 201 : 200,
                         "application/json",
                         "",
                         "{\"user\":\"ü n\",\"roles\":null}\n"));
@@ -73,7 +73,7 @@ class AuthClientTest {
             client.auth().revokeRoles("ann", List.of("c"));
 
             assertThat(member.requests())
-                    .extracting(FakeMember.Asked::body)
+                    .extracting(FakeMember.RecordedRequest::body)
                     .containsExactly(
                             "{\"user\":\"ann\",\"roles\":null,\"grant\":[\"a\",\"b\"]}",
                             "{\"user\":\"ann\",\"roles\":null,\"revoke\":[\"c\"]}");
@@ -94,7 +94,7 @@ class AuthClientTest {
 
             String none = "{\"kv\":{\"read\":null,\"write\":null}}";
             assertThat(member.requests())
-                    .extracting(FakeMember.Asked::body)
+                    .extracting(FakeMember.RecordedRequest::body)
                     .containsExactly(
                             "{\"role\":\"readers\",\"permissions\":"
                                     + none
@@ -107,7 +107,7 @@ class AuthClientTest {
     }
 
     @Test
-    void theSwitchIsReadAndSet() throws Exception {
+    void readsAndSetsAuthEnabled() throws Exception {
         try (FakeMember member = FakeMember.json(200, "{\"enabled\":true}\n");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.auth().isEnabled().value()).isTrue();
@@ -120,11 +120,11 @@ class AuthClientTest {
     }
 
     @Test
-    void aRefusalHasTheMembersWords() throws Exception {
+    void rejectionCarriesMembersMessage() throws Exception {
         try (FakeMember member = FakeMember.json(404, "{\"message\":\"auth: User x does not exist.\"}");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThatThrownBy(() -> client.auth().user("x"))
-                    .isInstanceOf(RefusedException.class)
+                    .isInstanceOf(RejectedException.class)
                     .hasMessage("auth: User x does not exist.");
         }
     }

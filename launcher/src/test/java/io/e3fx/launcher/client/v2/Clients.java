@@ -16,7 +16,7 @@ public final class Clients {
     }
 
     /** Returns an endpoint whose port is closed. */
-    public static Endpoint nobody() throws IOException {
+    public static Endpoint unreachable() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return new Endpoint(URI.create("http://127.0.0.1:" + socket.getLocalPort()));
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.launcher.client.FakeMember;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v2.MembersClient.Removal;
 import java.net.URI;
 import java.util.List;
@@ -19,7 +19,7 @@ class MembersClientTest {
     private static final List<URI> URLS = List.of(URI.create("http://a:2380"), URI.create("http://b:2380"));
 
     @Test
-    void anAddedMemberIsReturnedAsTheClusterKnowsIt() throws Exception {
+    void addReturnsRegisteredMember() throws Exception {
         try (FakeMember member = FakeMember.json(
                         201,
                         "{\"id\":\"ad\",\"name\":\"\",\"peerURLs\":[\"http://a:2380\",\"http://b:2380\"],"
@@ -46,7 +46,7 @@ class MembersClientTest {
 
     @ParameterizedTest
     @CsvSource({"204,REMOVED", "410,WAS_REMOVED"})
-    void aRemovalSaysWhetherThereWasSuchAMember(int status, Removal removal) throws Exception {
+    void removeReportsWhetherMemberExisted(int status, Removal removal) throws Exception {
         try (FakeMember member = noContent(status);
                 V2Client client = Clients.client(member.endpoint())) {
             assertThat(client.membership().remove("ad").value()).isEqualTo(removal);
@@ -55,17 +55,17 @@ class MembersClientTest {
     }
 
     @Test
-    void anUnknownMemberIsARefusal() throws Exception {
+    void reportsUnknownMemberAsRejection() throws Exception {
         try (FakeMember member = FakeMember.json(404, "{\"message\":\"No such member: ad\"}");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThatThrownBy(() -> client.membership().remove("ad"))
-                    .isInstanceOf(RefusedException.class)
+                    .isInstanceOf(RejectedException.class)
                     .hasMessage("No such member: ad");
         }
     }
 
     @Test
-    void aChangeThatTheClusterDoesNotDareIsNotRepeated() throws Exception {
+    void doesNotRetryChangeAfterServerError() throws Exception {
         try (FakeMember member = FakeMember.json(500, "{\"message\":\"Internal Server Error\"}");
                 V2Client client = new V2Client(List.of(member.endpoint(), member.endpoint()))) {
             assertThatThrownBy(() -> client.membership().add(URLS)).isInstanceOf(OutcomeUnknownException.class);

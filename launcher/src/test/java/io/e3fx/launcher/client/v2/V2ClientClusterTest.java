@@ -1,7 +1,7 @@
 package io.e3fx.launcher.client.v2;
 
 import static io.e3fx.launcher.client.v2.Clients.client;
-import static io.e3fx.launcher.client.v2.Clients.nobody;
+import static io.e3fx.launcher.client.v2.Clients.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class V2ClientClusterTest {
 
     @Test
-    void membersAreListedInTheirOrder() throws Exception {
+    void listsMembersInOrder() throws Exception {
         String body =
                 "{\"members\":[{\"id\":\"ade526d28b1f92f7\",\"name\":\"etcd1\",\"peerURLs\":[\"http://etcd1:2380\"],"
                         + "\"clientURLs\":[\"http://0.0.0.0:2379\",\"http://a:1\"]},{\"id\":\"bd\",\"name\":\"\",\"peerURLs\":"
@@ -40,13 +40,13 @@ class V2ClientClusterTest {
     }
 
     @Test
-    void theLeaderIsAskedOfOthersWhenOneSeesAnElection() throws Exception {
+    void leaderQueryFailsOverDuringElection() throws Exception {
         String leader = "{\"id\":\"bd\",\"name\":\"etcd3\",\"peerURLs\":[],\"clientURLs\":[]}\n";
         try (FakeMember isolated = FakeMember.json(503, "{\"message\":\"During election\"}");
                 FakeMember good = FakeMember.json(200, leader);
-                V2Client both = client(nobody(), isolated.endpoint(), good.endpoint());
-                V2Client alone = client(nobody(), isolated.endpoint());
-                V2Client none = client(nobody())) {
+                V2Client both = client(unreachable(), isolated.endpoint(), good.endpoint());
+                V2Client alone = client(unreachable(), isolated.endpoint());
+                V2Client none = client(unreachable())) {
             assertThat(both.leader().value()).map(Member::name).contains("etcd3");
             assertThat(alone.leader().value()).isEmpty();
             assertThatThrownBy(none::leader).isInstanceOf(UnavailableException.class);
@@ -83,7 +83,7 @@ class V2ClientClusterTest {
     }
 
     @Test
-    void healthIsAValueInBothCases() throws Exception {
+    void returnsHealthyOrUnhealthyWithoutThrowing() throws Exception {
         try (FakeMember good = new FakeMember(
                         (_, out) -> FakeMember.write(out, 200, "text/plain", "", "{\"health\":\"true\"}"));
                 FakeMember bad = new FakeMember(
@@ -95,7 +95,7 @@ class V2ClientClusterTest {
     }
 
     @Test
-    void machinesAreALine() throws Exception {
+    void parsesMachinesLine() throws Exception {
         try (FakeMember member = new FakeMember(
                         (_, out) -> FakeMember.write(out, 200, "text/plain", "", "http://a:2379, http://b:2379"));
                 V2Client client = client(member.endpoint())) {

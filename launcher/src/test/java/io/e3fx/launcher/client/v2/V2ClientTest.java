@@ -1,7 +1,7 @@
 package io.e3fx.launcher.client.v2;
 
 import static io.e3fx.launcher.client.v2.Clients.client;
-import static io.e3fx.launcher.client.v2.Clients.nobody;
+import static io.e3fx.launcher.client.v2.Clients.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -18,7 +18,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
@@ -46,7 +46,7 @@ class V2ClientTest {
             Key.of("/foo"), Optional.of(Bytes.of("bar")), false, Optional.empty(), Optional.empty(), List.of(), 27, 20);
 
     @Test
-    void aReplyCarriesTheIndexesTheClusterAndWhoAnswered() throws Exception {
+    void replyCarriesIndexesClusterIdAndEndpoint() throws Exception {
         try (FakeMember member = FakeMember.json(200, GET);
                 V2Client client = client(member.endpoint())) {
             assertThat(client.get("/foo"))
@@ -77,7 +77,7 @@ class V2ClientTest {
     }
 
     @Test
-    void aDirectorysChildrenAreHandedOverAsTheyComeAndAgainWhenAnEndpointFailsInTheirMidst() throws Exception {
+    void streamsChildrenAndRestartsListingAfterFailover() throws Exception {
         String first = "{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":[" + NODE;
         String rest = "],\"modifiedIndex\":9,\"createdIndex\":9}}";
         try (FakeMember broken = new FakeMember((_, out) -> {
@@ -87,17 +87,17 @@ class V2ClientTest {
                 });
                 FakeMember whole = FakeMember.json(200, first + "," + NODE + rest);
                 V2Client client = client(broken.endpoint(), whole.endpoint())) {
-            List<String> told = new ArrayList<>();
+            List<String> reported = new ArrayList<>();
             long[] bytes = new long[1];
             Reply<KeyNode> reply = client.list(Key.of("/d"), new Listing() {
                 @Override
                 public void begin() {
-                    told.clear();
+                    reported.clear();
                 }
 
                 @Override
                 public void child(KeyNode child) {
-                    told.add(child.key().toString());
+                    reported.add(child.key().toString());
                 }
 
                 @Override
@@ -105,7 +105,7 @@ class V2ClientTest {
                     bytes[0] = count;
                 }
             });
-            assertThat(told).containsExactly("/foo", "/foo");
+            assertThat(reported).containsExactly("/foo", "/foo");
             assertThat(bytes[0]).isEqualTo((first + "," + NODE + rest).length());
             assertThat(reply.value().isDirectory()).isTrue();
             assertThat(reply.value().nodes()).isEmpty();
@@ -115,7 +115,7 @@ class V2ClientTest {
     }
 
     @Test
-    void readsSayWhatTheyWantInTheQuery() throws Exception {
+    void encodesReadOptionsInQuery() throws Exception {
         try (FakeMember member = FakeMember.json(200, GET);
                 V2Client client = client(member.endpoint())) {
             client.get("");
@@ -131,7 +131,7 @@ class V2ClientTest {
     }
 
     @Test
-    void eachWriteIsTheRequestOfItsOperation() throws Exception {
+    void encodesEachWriteOperation() throws Exception {
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = client(member.endpoint())) {
             client.set("/k", "v w");
@@ -174,7 +174,7 @@ class V2ClientTest {
     }
 
     @Test
-    void connectionsAreKeptAndNotUpgraded() throws Exception {
+    void reusesConnectionsWithoutUpgrade() throws Exception {
         try (FakeMember member = FakeMember.json(200, GET);
                 V2Client client = client(member.endpoint())) {
             client.get("/a");
@@ -189,13 +189,13 @@ class V2ClientTest {
     }
 
     @Test
-    void anErrorOfTheKeysIsARefusalWithItsNumber() throws Exception {
+    void reportsKeyErrorAsRejectionWithCode() throws Exception {
         try (FakeMember member = FakeMember.json(
                         404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/foo\",\"index\":7}\n");
                 V2Client client = client(member.endpoint())) {
-            RefusedException refused = catchThrowableOfType(RefusedException.class, () -> client.get("/foo"));
+            RejectedException rejected = catchThrowableOfType(RejectedException.class, () -> client.get("/foo"));
 
-            assertThat(refused.error())
+            assertThat(rejected.error())
                     .isEqualTo(new EtcdError(
                             EtcdException.Reason.NOT_FOUND,
                             404,
@@ -203,13 +203,13 @@ class V2ClientTest {
                             "Key not found",
                             Optional.of("/foo"),
                             OptionalLong.of(7)));
-            assertThat(refused).hasMessage("100: Key not found (/foo) [7]");
-            assertThat(refused.endpoint()).contains(member.endpoint());
+            assertThat(rejected).hasMessage("100: Key not found (/foo) [7]");
+            assertThat(rejected.endpoint()).contains(member.endpoint());
         }
     }
 
     @Test
-    void aPageInsteadOfJsonIsAnUnexpectedReply() throws Exception {
+    void reportsNonJsonPageAsUnexpectedReply() throws Exception {
         try (FakeMember member = new FakeMember((_, out) ->
                         FakeMember.write(out, 404, "text/plain; charset=utf-8", "", "404 page not found\n"));
                 V2Client client = client(member.endpoint())) {
@@ -220,14 +220,14 @@ class V2ClientTest {
     }
 
     @Test
-    void aReadMovesOnFromWhoeverCannotAnswer() throws Exception {
+    void readFailsOverFromUnavailableMembers() throws Exception {
         try (FakeMember cutting = new FakeMember((_, _) -> FakeMember.Script.cut());
                 FakeMember leaderless = FakeMember.json(
                         500, "{\"errorCode\":300,\"message\":\"Raft Internal Error\",\"cause\":\"x\",\"index\":0}");
                 FakeMember garbled = FakeMember.json(200, "{\"action\":");
                 FakeMember good = FakeMember.json(200, GET);
                 V2Client client = client(
-                        nobody(), cutting.endpoint(), leaderless.endpoint(), garbled.endpoint(), good.endpoint())) {
+                        unreachable(), cutting.endpoint(), leaderless.endpoint(), garbled.endpoint(), good.endpoint())) {
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(leaderless.requests())
@@ -237,7 +237,7 @@ class V2ClientTest {
     }
 
     @Test
-    void aClosedClientSaysSo() throws Exception {
+    void closedClientRejectsRequests() throws Exception {
         V2Client client = client(Endpoint.parse("http://127.0.0.1:1"));
         client.close();
 
@@ -247,10 +247,10 @@ class V2ClientTest {
     }
 
     @Test
-    void aReadThatNobodyAnswersNamesEveryAttempt() throws Exception {
+    void failedReadListsEveryAttempt() throws Exception {
         try (FakeMember leaderless =
                         new FakeMember((_, out) -> FakeMember.write(out, 503, "text/plain", "", "busy\n"));
-                V2Client client = client(nobody(), leaderless.endpoint())) {
+                V2Client client = client(unreachable(), leaderless.endpoint())) {
             UnavailableException unavailable =
                     catchThrowableOfType(UnavailableException.class, () -> client.get("/foo"));
 
@@ -262,22 +262,22 @@ class V2ClientTest {
     }
 
     @Test
-    void aWriteMovesOnWhenNoConnectionCameAbout() throws Exception {
+    void writeFailsOverIfConnectingFails() throws Exception {
         try (FakeMember good = FakeMember.json(200, SET);
-                V2Client client = client(nobody(), good.endpoint())) {
+                V2Client client = client(unreachable(), good.endpoint())) {
             assertThat(client.set("/foo", "bar").endpoint()).isEqualTo(good.endpoint());
         }
     }
 
     @Test
-    void aWriteThatNobodyTookIsUnavailable() throws Exception {
-        try (V2Client client = client(nobody(), nobody())) {
+    void reportsUnsentWriteAsUnavailable() throws Exception {
+        try (V2Client client = client(unreachable(), unreachable())) {
             assertThatThrownBy(() -> client.set("/foo", "bar")).isInstanceOf(UnavailableException.class);
         }
     }
 
     @Test
-    void aWriteIsNeverRepeatedOnceItMayHaveBeenSent() throws Exception {
+    void neverRetriesWriteThatMayHaveBeenSent() throws Exception {
         try (FakeMember cutting = new FakeMember((_, _) -> FakeMember.Script.cut());
                 FakeMember other = FakeMember.json(200, SET);
                 V2Client client = client(cutting.endpoint(), other.endpoint())) {
@@ -294,7 +294,7 @@ class V2ClientTest {
     }
 
     @Test
-    void aWriteWithoutQuorumHasAnUnknownOutcomeWithTheMembersWords() throws Exception {
+    void writeWithoutQuorumHasUnknownOutcomeWithMembersMessage() throws Exception {
         String error = "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
                 + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n";
         try (FakeMember leaderless = FakeMember.json(500, error);
@@ -310,7 +310,7 @@ class V2ClientTest {
     }
 
     @Test
-    void aWriteWithAGarbledAnswerHasAnUnknownOutcome() throws Exception {
+    void writeWithGarbledResponseHasUnknownOutcome() throws Exception {
         try (FakeMember garbled = FakeMember.json(200, "{\"action\":");
                 V2Client client = client(garbled.endpoint())) {
             assertThatThrownBy(() -> client.set("/foo", "bar")).isInstanceOf(OutcomeUnknownException.class);
@@ -318,7 +318,7 @@ class V2ClientTest {
     }
 
     @Test
-    void aMemberThatDoesNotAnswerIsGivenUpAfterTheLimit() throws Exception {
+    void timesOutOnUnresponsiveMember() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         ClientLimits limits = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(50));
         try (FakeMember silent = new FakeMember((_, _) -> await(never));
@@ -332,7 +332,7 @@ class V2ClientTest {
     }
 
     @Test
-    void aBodyThatStopsHalfWayIsGivenUpAfterTheLimit() throws Exception {
+    void timesOutOnStalledBody() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         ClientLimits limits = new ClientLimits(
                 Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofMillis(50), 1 << 20, 1 << 20, 4000);
@@ -350,17 +350,17 @@ class V2ClientTest {
     }
 
     @Test
-    void interruptionEndsAWaitingRequest() throws Exception {
-        CountDownLatch asked = new CountDownLatch(1);
+    void interruptCancelsPendingRequest() throws Exception {
+        CountDownLatch incoming = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember silent = new FakeMember((_, _) -> {
-                    asked.countDown();
+                    incoming.countDown();
                     await(never);
                 });
                 V2Client client = client(silent.endpoint())) {
             FutureTask<Reply<KeyNode>> request = new FutureTask<>(() -> client.get("/foo"));
             Thread thread = Thread.ofVirtual().start(request);
-            asked.await();
+            incoming.await();
 
             thread.interrupt();
 
@@ -370,11 +370,11 @@ class V2ClientTest {
     }
 
     @Test
-    void whatCannotBeSentIsRefusedBeforehand() throws Exception {
+    void rejectsInvalidRequestBeforeSending() throws Exception {
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = client(member.endpoint())) {
-            assertThatThrownBy(() -> client.get("/" + "x".repeat(4000))).isInstanceOf(RefusedException.class);
-            assertThatThrownBy(() -> client.set("/k", "\ud800")).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> client.get("/" + "x".repeat(4000))).isInstanceOf(RejectedException.class);
+            assertThatThrownBy(() -> client.set("/k", "\ud800")).isInstanceOf(RejectedException.class);
             client.get("/" + "x".repeat(4000 - "/v2/keys/".length()));
 
             assertThat(member.requests()).hasSize(1);
@@ -382,9 +382,9 @@ class V2ClientTest {
     }
 
     @Test
-    void existsAsksForTheHeadAlone() throws Exception {
-        try (FakeMember member = new FakeMember((asked, out) -> {
-                    boolean known = asked.line().contains("known");
+    void existsSendsHeadRequest() throws Exception {
+        try (FakeMember member = new FakeMember((incoming, out) -> {
+                    boolean known = incoming.line().contains("known");
                     out.write(("HTTP/1.1 "
                                     + (known ? "200 OK" : "404 Not Found")
                                     + "\r\n"

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.ClientLimits;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.FakeMember;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
@@ -30,7 +30,7 @@ class WatchTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
     @Test
-    void aPollAsksFromItsIndexAndReturnsOneEvent() throws Exception {
+    void pollStartsAtItsIndexAndReturnsOneEvent() throws Exception {
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, event(9));
@@ -47,7 +47,7 @@ class WatchTest {
     }
 
     @Test
-    void aPollGivesUpAfterItsTimeButKnowsTheIndexOfItsBeginning() throws Exception {
+    void timedOutPollReportsItsStartIndex() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
@@ -63,7 +63,7 @@ class WatchTest {
     }
 
     @Test
-    void aPollThatTheMemberEndsWithoutAnEventIsUnavailable() throws Exception {
+    void reportsPollClosedWithoutEventAsUnavailable() throws Exception {
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, "");
@@ -76,11 +76,11 @@ class WatchTest {
     }
 
     @Test
-    void awaitingGoesOnWhereABrokenConnectionBeganAndMissesNothing() throws Exception {
-        AtomicInteger asked = new AtomicInteger();
+    void awaitResumesAfterDisconnectWithoutMissingEvents() throws Exception {
+        AtomicInteger request = new AtomicInteger();
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
-                    if (asked.incrementAndGet() == 1) {
+                    if (request.incrementAndGet() == 1) {
                         untilTheClientReads(out);
                         FakeMember.Script.cut();
                     }
@@ -97,7 +97,7 @@ class WatchTest {
     }
 
     @Test
-    void awaitingEndsWhenAMemberLetsEachWatchGoAtOnce() throws Exception {
+    void awaitFailsIfMemberClosesEveryWatchImmediately() throws Exception {
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, "");
@@ -112,17 +112,17 @@ class WatchTest {
 
     @Test
     void awaitingCanBeInterrupted() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
-                    begun.countDown();
+                    started.countDown();
                     await(never);
                 });
                 V2Client client = client(member)) {
             FutureTask<Reply<Event>> waiting = new FutureTask<>(() -> client.await(Watch.key(Key.of("/a"))));
             Thread thread = Thread.ofVirtual().start(waiting);
-            begun.await();
+            started.await();
             thread.interrupt();
 
             assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
@@ -131,7 +131,7 @@ class WatchTest {
     }
 
     @Test
-    void aClearedHistoryIsARefusalWith401() throws Exception {
+    void reportsClearedHistoryAsError401() throws Exception {
         try (FakeMember member = FakeMember.json(
                         400,
                         "{\"errorCode\":401,\"message\":\"The event in requested index is outdated and cleared\","
@@ -139,14 +139,14 @@ class WatchTest {
                 V2Client client = client(member)) {
             assertThatThrownBy(() -> client.poll(Watch.key(Key.of("/a")).from(1), LONG))
                     .isInstanceOfSatisfying(
-                            RefusedException.class,
+                            RejectedException.class,
                             e -> assertThat(e.error().is(ErrorCode.EVENT_INDEX_CLEARED))
                                     .isTrue());
         }
     }
 
     @Test
-    void aStreamDeliversEventsHoweverTheyAreCut() throws Exception {
+    void streamDeliversEventsRegardlessOfChunking() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
@@ -165,7 +165,7 @@ class WatchTest {
     }
 
     @Test
-    void closingAStreamEndsAWaitingReaderAtOnce() throws Exception {
+    void closingStreamUnblocksReader() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
@@ -187,7 +187,7 @@ class WatchTest {
     }
 
     @Test
-    void closingTheClientEndsItsStreams() throws Exception {
+    void closingClientClosesItsStreams() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
             FakeMember.begin(out, FakeMember.INDEXES);
@@ -226,12 +226,12 @@ class WatchTest {
     }
 
     @Test
-    void aStreamThatTheMemberEndsIsOverAndOneThatBreaksIsUnavailable() throws Exception {
+    void distinguishesEndOfStreamFromBrokenConnection() throws Exception {
         // Disconnect only once the client has the stream, because the JDK may report the error before the headers.
         CountDownLatch bothOpen = new CountDownLatch(1);
-        try (FakeMember member = new FakeMember((asked, out) -> {
+        try (FakeMember member = new FakeMember((request, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
-                    if (asked.line().contains("broken")) {
+                    if (request.line().contains("broken")) {
                         await(bothOpen);
                         FakeMember.Script.cut();
                     }
@@ -247,7 +247,7 @@ class WatchTest {
     }
 
     @Test
-    void anEventBeyondTheLimitEndsTheStream() throws Exception {
+    void oversizedEventTerminatesStream() throws Exception {
         ClientLimits limits =
                 new ClientLimits(LONG, LONG, LONG, 1 << 20, event(28).length() - 1, 4000);
         CountDownLatch never = new CountDownLatch(1);

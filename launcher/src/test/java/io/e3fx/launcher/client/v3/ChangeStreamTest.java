@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.WatchStream;
 import io.etcd.jetcd.api.Event;
@@ -85,8 +85,8 @@ class ChangeStreamTest {
     void anOlderMemberCannotConfirmARangeWithoutChanges() {
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
-                        RefusedException.class,
-                        refused -> assertThat(refused.is(Reason.COMPACTED)).isTrue());
+                        RejectedException.class,
+                        rejected -> assertThat(rejected.is(Reason.COMPACTED)).isTrue());
     }
 
     @Test

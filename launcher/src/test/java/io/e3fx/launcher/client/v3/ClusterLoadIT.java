@@ -15,7 +15,7 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Scan;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.WatchStream;
@@ -75,7 +75,7 @@ class ClusterLoadIT {
             start(Kind.REAL, List.of("etcd"), folder);
         }
         for (V3Client member : WRITERS.values()) {
-            ClusterFixture.await("the member is ready", ClusterFixture.PATIENCE, () -> isReady(member));
+            ClusterFixture.await("the member is ready", ClusterFixture.TIMEOUT, () -> isReady(member));
         }
     }
 
@@ -227,8 +227,8 @@ class ClusterLoadIT {
         };
         assertThatThrownBy(() -> client.keys().scan(Scan.atOneRevision(List.of(Key.of("/export"))), compacting))
                 .isInstanceOfSatisfying(
-                        RefusedException.class,
-                        refused -> assertThat(refused.is(Reason.COMPACTED)).isTrue());
+                        RejectedException.class,
+                        rejected -> assertThat(rejected.is(Reason.COMPACTED)).isTrue());
     }
 
     @ParameterizedTest
@@ -373,7 +373,7 @@ class ClusterLoadIT {
                     .map(ByteString::copyFromUtf8)
                     .forEach(key -> txn.addSuccess(RequestOp.newBuilder()
                             .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(key))));
-            writer.calls().ask(V3Method.TXN, txn.build());
+            writer.calls().call(V3Method.TXN, txn.build());
         }
     }
 

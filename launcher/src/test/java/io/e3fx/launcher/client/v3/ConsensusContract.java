@@ -50,7 +50,7 @@ interface ConsensusContract extends ContractPart {
         assertThatThrownBy(client.via(learner)::confirm).hasMessageContaining(V3Calls.LEARNER);
         Endpoint voter = servers().endpoints().getFirst();
         try (V3Client both = new V3Client(List.of(learner, voter), options())) {
-            assertThat(both.calls().ask(V3Method.PUT, RAW_PUT).endpoint()).isEqualTo(voter);
+            assertThat(both.calls().call(V3Method.PUT, RAW_PUT).endpoint()).isEqualTo(voter);
         }
     }
 
@@ -73,7 +73,7 @@ interface ConsensusContract extends ContractPart {
             Endpoint next = servers().awaitLeader();
 
             V3Client v3 = connect();
-            assertThat(v3.calls().ask(V3Method.PUT, RAW_PUT).raftTerm().orElseThrow())
+            assertThat(v3.calls().call(V3Method.PUT, RAW_PUT).raftTerm().orElseThrow())
                     .isGreaterThan(term);
             assertThat(v3.leases().renew(lease)).isEqualTo(Duration.ofSeconds(300));
             assertThat(v2.via(next).stats().value().role()).isEqualTo(MemberStats.Role.LEADER);
@@ -120,6 +120,6 @@ interface ConsensusContract extends ContractPart {
                 .setKey(ByteString.copyFromUtf8("/consensus/k"))
                 .setSerializable(true)
                 .build();
-        return client.calls().via(member).ask(V3Method.RANGE, read).value().getCount();
+        return client.calls().via(member).call(V3Method.RANGE, read).value().getCount();
     }
 }

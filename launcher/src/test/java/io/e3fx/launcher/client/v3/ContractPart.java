@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.ClusterIdentity;
 import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** A group of tests of the {@link ClientContract}. Each test starts without v3 keys, leases or users, but with history. */
@@ -30,14 +30,14 @@ interface ContractPart {
     default void assertRejected(ThrowingCallable call, Reason reason) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
-                        RefusedException.class,
+                        RejectedException.class,
                         rejected -> assertThat(rejected.reason()).isEqualTo(reason));
     }
 
     default void assertRejected(ThrowingCallable call, int code) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
-                        RefusedException.class,
+                        RejectedException.class,
                         rejected -> assertThat(rejected.error().errorCode()).hasValue(code));
     }
 }

@@ -139,7 +139,7 @@ class KeyHistoryIT {
 
     /** etcd sends 1,000 revisions per response, each with the current revision in its header. */
     @Test
-    void aFullBatchIsNotTakenForTheEnd() throws Exception {
+    void continuesAfterFullBatch() throws Exception {
         fill("/batch/a", 1_001, "");
         set("/elsewhere", "");
         Past past = past(client, "/batch", Scope.SUBTREE);
@@ -152,7 +152,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void silenceIsNotTakenForConfirmation() throws Exception {
+    void doesNotTreatSilenceAsConfirmation() throws Exception {
         set("/elsewhere", "");
         Past past = past(client, "/quiet", Scope.SUBTREE);
         assertThat(past.changes).isEmpty();

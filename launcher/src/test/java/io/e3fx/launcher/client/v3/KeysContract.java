@@ -84,7 +84,7 @@ interface KeysContract extends ContractPart {
         for (int i = 0; i < 120; i++) {
             many.addSuccess(op("s:a:" + i, "1"));
         }
-        var _ = client.calls().ask(V3Method.TXN, many.build());
+        var _ = client.calls().call(V3Method.TXN, many.build());
         put(client, "s:b/c", "2");
         put(client, "s", "3");
         Key directory = Key.parse("s", ':');
@@ -236,7 +236,7 @@ interface KeysContract extends ContractPart {
             Permission ownKey = new Permission(new Permission.Keys.Key(Bytes.of("/app/mine")), Permission.Access.READ);
             AccountAccess accounts =
                     connect(options().withCredentials(Servers.ROOT)).accounts();
-            accounts.apply(new AccountChange.Allow("mine", ownKey));
+            accounts.apply(new AccountChange.GrantPermission("mine", ownKey));
             Writes.applied(user, Write.put(Key.of("/app/mine/d"), Bytes.of("4"), Ttl.NONE));
             var _ = user.refreshPermissions();
             Writes.applied(user, new Write.DeletePrefix(Key.of("/app/mine")));
@@ -276,7 +276,7 @@ interface KeysContract extends ContractPart {
             for (int i = first; i < first + 100; i++) {
                 batch.addSuccess(op(directory + "/" + i, value));
             }
-            client.calls().ask(V3Method.TXN, batch.build());
+            client.calls().call(V3Method.TXN, batch.build());
         }
     }
 
@@ -301,7 +301,7 @@ interface KeysContract extends ContractPart {
 
     private void put(V3Client client, String key, String value) throws Exception {
         var _ = client.calls()
-                .ask(
+                .call(
                         V3Method.TXN,
                         TxnRequest.newBuilder().addSuccess(op(key, value)).build());
     }

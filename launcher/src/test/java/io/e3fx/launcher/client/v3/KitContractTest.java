@@ -57,7 +57,7 @@ class KitContractTest extends ClientContract {
                 for (int i = 0; i < 100; i++) {
                     many.addSuccess(op("/many/" + directory + "/" + (batch * 100 + i), "x".repeat(100)));
                 }
-                var _ = client.calls().ask(V3Method.TXN, many.build());
+                var _ = client.calls().call(V3Method.TXN, many.build());
             }
         }
         requests.set(0);

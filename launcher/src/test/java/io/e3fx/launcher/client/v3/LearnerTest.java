@@ -23,14 +23,14 @@ class LearnerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UNAVAILABLE", "FAILED_PRECONDITION"})
-    void readsAndWritesMoveOnToAVoter(Status.Code code) throws Exception {
+    void readsAndWritesFailOverToVoter(Status.Code code) throws Exception {
         try (FakeEtcd learner = new FakeEtcd(new Learner(code));
                 FakeEtcd voter = new FakeEtcd(new Voter());
                 V3Client reader = client(learner, voter);
                 V3Client writer = client(learner, voter)) {
             assertThat(reader.confirm().endpoint()).isEqualTo(voter.endpoint());
             assertThat(writer.calls()
-                            .ask(V3Method.TXN, io.e3fx.messages.TxnRequest.getDefaultInstance())
+                            .call(V3Method.TXN, io.e3fx.messages.TxnRequest.getDefaultInstance())
                             .endpoint())
                     .isEqualTo(voter.endpoint());
         }

@@ -48,7 +48,7 @@ interface MaintenanceContract extends ContractPart {
 
             Alarm alarm = new Alarm(client.members().value().getLast().id(), Alarm.Kind.NOSPACE);
             var _ = client.calls()
-                    .ask(
+                    .call(
                             V3Method.ALARM,
                             AlarmRequest.newBuilder()
                                     .setAction(AlarmRequest.AlarmAction.ACTIVATE)

@@ -71,7 +71,7 @@ final class ProcessServers extends Servers {
         // etcd rejects new members until its peers have been connected for five seconds.
         await(
                 "the learner is added",
-                () -> calls.ask(V3Method.MEMBER_ADD, request).value().hasMember());
+                () -> calls.call(V3Method.MEMBER_ADD, request).value().hasMember());
         return startMember(peerUrls.size() - 1, "existing");
     }
 

@@ -107,7 +107,7 @@ abstract class Servers implements AutoCloseable {
         Scheduler clock = options.scheduler();
         long start = clock.nanoTime();
         EtcdException last = null;
-        while (clock.since(start).compareTo(ClusterFixture.PATIENCE) < 0) {
+        while (clock.since(start).compareTo(ClusterFixture.TIMEOUT) < 0) {
             try {
                 if (condition.call()) {
                     return;
@@ -134,7 +134,7 @@ abstract class Servers implements AutoCloseable {
                 new AccountChange.GrantRole("root", "root"),
                 new AccountChange.AddUser(ANNA),
                 new AccountChange.AddRole("mine"),
-                new AccountChange.Allow("mine", mine),
+                new AccountChange.GrantPermission("mine", mine),
                 new AccountChange.GrantRole("anna", "mine"),
                 new AccountChange.Enable());
         secured.add(api);
@@ -154,7 +154,7 @@ abstract class Servers implements AutoCloseable {
         V3Client client = v3(options);
         ByteString all = ByteString.copyFrom(new byte[1]);
         client.calls()
-                .ask(
+                .call(
                         V3Method.DELETE_RANGE,
                         DeleteRangeRequest.newBuilder()
                                 .setKey(all)

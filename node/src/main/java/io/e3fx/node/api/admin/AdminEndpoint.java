@@ -68,7 +68,7 @@ public final class AdminEndpoint implements Api {
     }
 
     @Override
-    public boolean isForPages() {
+    public boolean allowsCors() {
         return false;
     }
 
@@ -87,13 +87,13 @@ public final class AdminEndpoint implements Api {
             case "/faults" -> faults.faults(exchange);
             case "/clock" -> faults.clock(exchange);
             case "/snapshot" -> exchange.only("POST", this::takeSnapshot);
-            default -> exchange.answerNotFound();
+            default -> exchange.respondNotFound();
         }
     }
 
     private void auth(ServerExchange exchange) {
         Optional<String> keyspace = EtcdApi.unprotected(state()).map(EtcdApi::text);
-        exchange.answerJson(
+        exchange.respondJson(
                 200, JsonObject.EMPTY.with("unprotectedKeyspace", keyspace).withoutNulls());
     }
 
@@ -107,39 +107,39 @@ public final class AdminEndpoint implements Api {
                 .with("usedBytes", state.v3().bytes())
                 .with("quotaBytes", state.v3QuotaBytes())
                 .with("alarms", alarms);
-        exchange.answerJson(200, json);
+        exchange.respondJson(200, json);
     }
 
     /** Commits a no-op through Raft like a write, regardless of auth and alarms. Changes no key or revision. */
     private void barrier(ServerExchange exchange) {
         exchange.whenDone(
                 member.consensus().propose(new Command.Barrier(member.clock().instant())),
-                committed -> exchange.answerJson(
+                committed -> exchange.respondJson(
                         200,
                         JsonObject.EMPTY.with("raftIndex", committed.applied().raftIndex())),
-                failure -> answerFailure(exchange, failure));
+                failure -> respondFailure(exchange, failure));
     }
 
     private void makeLeader(ServerExchange exchange) {
-        Optional<MemberId> asked = askedMember(exchange);
-        if (asked.isEmpty()) {
-            exchange.answerMessage(400, "member must be a member ID");
+        Optional<MemberId> requested = requestedMember(exchange);
+        if (requested.isEmpty()) {
+            exchange.respondMessage(400, "member must be a member ID");
             return;
         }
-        MemberId leader = asked.get();
+        MemberId leader = requested.get();
         if (state().membership().member(leader).isEmpty()) {
-            exchange.answerMessage(404, "No such member: " + leader.text());
+            exchange.respondMessage(404, "No such member: " + leader.text());
             return;
         }
         LOG.info("leadership transfer requested member={}", leader);
         exchange.whenDone(
                 member.administration().makeLeader(leader),
-                leadership -> exchange.answerJson(200, leader(leadership)),
-                failure -> answerFailure(exchange, failure));
+                leadership -> exchange.respondJson(200, leader(leadership)),
+                failure -> respondFailure(exchange, failure));
     }
 
     /** Returns the member named in the query, defaulting to this member; empty if the query is invalid. */
-    private Optional<MemberId> askedMember(ServerExchange exchange) {
+    private Optional<MemberId> requestedMember(ServerExchange exchange) {
         try {
             RequestParameters form =
                     RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
@@ -152,18 +152,18 @@ public final class AdminEndpoint implements Api {
 
     private void takeSnapshot(ServerExchange exchange) {
         LOG.info("snapshot requested");
-        boolean isOfAll = exchange.target().query().equals("quorum=true");
+        boolean isQuorum = exchange.target().query().equals("quorum=true");
         CompletableFuture<?> before =
-                isOfAll ? member.consensus().readBarrier() : CompletableFuture.completedFuture(null);
+                isQuorum ? member.consensus().readBarrier() : CompletableFuture.completedFuture(null);
         exchange.whenDone(
                 before.thenCompose(_ -> member.administration().takeSnapshot()),
-                snapshot -> exchange.answerJson(
+                snapshot -> exchange.respondJson(
                         200,
                         JsonObject.EMPTY.with("raftIndex", snapshot.raftIndex()).with("file", snapshot.file())),
-                failure -> answerFailure(exchange, failure));
+                failure -> respondFailure(exchange, failure));
     }
 
-    private static void answerFailure(ServerExchange exchange, Throwable failure) {
+    private static void respondFailure(ServerExchange exchange, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped && wrapped.getCause() != null
                 ? wrapped.getCause()
                 : failure;
@@ -175,7 +175,7 @@ public final class AdminEndpoint implements Api {
                 yield 500;
             }
         };
-        exchange.answerMessage(status, String.valueOf(cause.getMessage()));
+        exchange.respondMessage(status, String.valueOf(cause.getMessage()));
     }
 
     private void details(ServerExchange exchange) {
@@ -202,7 +202,7 @@ public final class AdminEndpoint implements Api {
                         details.followers().stream().map(AdminEndpoint::json).toList())
                 .with("voters", byIsLearner.getOrDefault(false, List.of()))
                 .with("learners", byIsLearner.getOrDefault(true, List.of()));
-        exchange.answerJson(200, json);
+        exchange.respondJson(200, json);
     }
 
     private State state() {
@@ -234,6 +234,6 @@ public final class AdminEndpoint implements Api {
                 .with("member", follower.member().text())
                 .with("nextIndex", follower.nextIndex())
                 .with("matchIndex", follower.matchIndex())
-                .with("sinceAnswerMillis", follower.sinceAnswer().toMillis());
+                .with("sinceAnswerMillis", follower.sinceResponse().toMillis());
     }
 }

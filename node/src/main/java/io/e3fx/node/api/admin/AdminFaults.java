@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AdminFaults {
     private static final byte[] NO_BODY = new byte[0];
-    private static final Duration LONGEST_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(AdminFaults.class);
 
     private final Optional<FaultInjection> injection;
@@ -34,10 +34,10 @@ final class AdminFaults {
     }
 
     /** An invalid request; the message says what is expected. */
-    private static final class BadOrderException extends Exception {
+    private static final class BadRequestException extends Exception {
         private static final long serialVersionUID = 1;
 
-        BadOrderException(String message) {
+        BadRequestException(String message) {
             super(message);
         }
     }
@@ -45,123 +45,123 @@ final class AdminFaults {
     /** Handles {@code faults}: GET lists the active faults, POST injects a fault, DELETE clears all faults. */
     void faults(ServerExchange exchange) {
         if (injection.isEmpty()) {
-            exchange.answerMessage(409, "this member was started without --fault-injection");
+            exchange.respondMessage(409, "this member was started without --fault-injection");
             return;
         }
         FaultInjection faults = injection.get();
         switch (exchange.method()) {
             case "GET" -> show(exchange, faults);
-            case "POST" -> begin(exchange, faults);
+            case "POST" -> inject(exchange, faults);
             case "DELETE" -> {
                 faults.traffic().heal();
                 LOG.info("all injected faults cleared");
                 show(exchange, faults);
             }
-            default -> exchange.answerMethodNotAllowed("GET,POST,DELETE");
+            default -> exchange.respondMethodNotAllowed("GET,POST,DELETE");
         }
     }
 
     /** Handles {@code clock}: POST sets the clock skew. */
     void clock(ServerExchange exchange) {
         if (injection.isEmpty()) {
-            exchange.answerMessage(409, "this member was started without --fault-injection");
+            exchange.respondMessage(409, "this member was started without --fault-injection");
             return;
         }
         if (!exchange.method().equals("POST")) {
-            exchange.answerMethodNotAllowed("POST");
+            exchange.respondMethodNotAllowed("POST");
             return;
         }
         FaultInjection faults = injection.get();
         try {
-            long most = ShiftedClock.MOST.toMillis();
-            long shift = number(form(exchange), "shiftMillis", -most, most);
+            long max = ShiftedClock.MAX_SHIFT.toMillis();
+            long shift = number(form(exchange), "shiftMillis", -max, max);
             faults.clock().shiftBy(Duration.ofMillis(shift));
             LOG.info("clock skew injected shiftMillis={}", shift);
             show(exchange, faults);
-        } catch (BadOrderException e) {
-            exchange.answerMessage(400, String.valueOf(e.getMessage()));
+        } catch (BadRequestException e) {
+            exchange.respondMessage(400, String.valueOf(e.getMessage()));
         }
     }
 
-    private static void begin(ServerExchange exchange, FaultInjection faults) {
+    private static void inject(ServerExchange exchange, FaultInjection faults) {
         try {
             RequestParameters form = form(exchange);
             Fault fault = new Fault(peer(form), directions(form), effect(form));
-            Duration lasting = Duration.ofMillis(number(form, "lastingMillis", 1, Faults.LONGEST.toMillis()));
-            if (faults.traffic().begin(fault, lasting)) {
+            Duration duration = Duration.ofMillis(number(form, "lastingMillis", 1, Faults.MAX_DURATION.toMillis()));
+            if (faults.traffic().begin(fault, duration)) {
                 LOG.info(
                         "fault injected effect={} delayMillis={} direction={} peer={} durationMillis={}",
                         form.firstText("effect").orElseThrow(),
                         fault.effect() instanceof Effect.Delay(Duration by) ? by.toMillis() : 0,
                         form.firstText("direction").orElse("both"),
                         fault.peer().map(MemberId::text).orElse("all"),
-                        lasting.toMillis());
+                        duration.toMillis());
                 show(exchange, faults);
             } else {
-                exchange.answerMessage(409, "the limit of " + Faults.MOST + " active faults is reached");
+                exchange.respondMessage(409, "the limit of " + Faults.MAX_ACTIVE + " active faults is reached");
             }
-        } catch (BadOrderException e) {
-            exchange.answerMessage(400, String.valueOf(e.getMessage()));
+        } catch (BadRequestException e) {
+            exchange.respondMessage(400, String.valueOf(e.getMessage()));
         }
     }
 
-    private static RequestParameters form(ServerExchange exchange) throws BadOrderException {
+    private static RequestParameters form(ServerExchange exchange) throws BadRequestException {
         try {
             return RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
         } catch (RequestParameters.MalformedException _) {
-            throw new BadOrderException("invalid query string");
+            throw new BadRequestException("invalid query string");
         }
     }
 
-    private static Optional<MemberId> peer(RequestParameters form) throws BadOrderException {
+    private static Optional<MemberId> peer(RequestParameters form) throws BadRequestException {
         Optional<String> named = form.firstText("peer");
         if (named.isEmpty()) {
             return Optional.empty();
         }
         Optional<MemberId> peer = MemberId.parse(named.get());
         if (peer.isEmpty()) {
-            throw new BadOrderException("peer must be a member ID");
+            throw new BadRequestException("peer must be a member ID");
         }
         return peer;
     }
 
-    private static Set<Direction> directions(RequestParameters form) throws BadOrderException {
+    private static Set<Direction> directions(RequestParameters form) throws BadRequestException {
         return switch (form.firstText("direction").orElse("both")) {
             case "in" -> EnumSet.of(Direction.IN);
             case "out" -> EnumSet.of(Direction.OUT);
             case "both" -> EnumSet.allOf(Direction.class);
-            default -> throw new BadOrderException("direction must be in, out or both");
+            default -> throw new BadRequestException("direction must be in, out or both");
         };
     }
 
-    private static Effect effect(RequestParameters form) throws BadOrderException {
+    private static Effect effect(RequestParameters form) throws BadRequestException {
         return switch (form.firstText("effect").orElse("")) {
             case "drop" -> new Effect.Drop();
             case "refuse" -> new Effect.Refuse();
             case "delay" ->
-                new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, LONGEST_DELAY.toMillis())));
-            default -> throw new BadOrderException("effect must be drop, delay or refuse");
+                new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, MAX_DELAY.toMillis())));
+            default -> throw new BadRequestException("effect must be drop, delay or refuse");
         };
     }
 
-    private static long number(RequestParameters form, String name, long least, long most) throws BadOrderException {
+    private static long number(RequestParameters form, String name, long min, long max) throws BadRequestException {
         String text = form.firstText(name).orElse("");
         try {
             long number = Long.parseLong(text);
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException _) {
             // Reported below.
         }
-        throw new BadOrderException("%s must be a number from %d to %d".formatted(name, least, most));
+        throw new BadRequestException("%s must be a number from %d to %d".formatted(name, min, max));
     }
 
     private static void show(ServerExchange exchange, FaultInjection faults) {
         List<JsonObject> active =
                 faults.traffic().active().stream().map(AdminFaults::json).toList();
         long shiftMillis = faults.clock().shift().toMillis();
-        exchange.answerJson(200, JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis));
+        exchange.respondJson(200, JsonObject.EMPTY.with("faults", active).with("clockShiftMillis", shiftMillis));
     }
 
     private static JsonObject json(Faults.Active active) {

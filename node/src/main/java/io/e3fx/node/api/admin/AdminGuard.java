@@ -35,7 +35,7 @@ public final class AdminGuard {
     void require(ServerExchange exchange, Runnable granted) {
         if (exchange.hasHeader("Origin") || exchange.hasHeader(FETCHED_BY_PAGE)) {
             LOG.debug("admin request from a web page rejected");
-            exchange.answerMessage(403, "requests from web pages are not allowed");
+            exchange.respondMessage(403, "requests from web pages are not allowed");
         } else if (token.isPresentedBy(exchange)) {
             granted.run();
         } else {

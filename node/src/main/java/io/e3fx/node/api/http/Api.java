@@ -11,7 +11,7 @@ public interface Api {
     HttpMetrics.Endpoint group(String path);
 
     /** Returns whether responses carry etcd's CORS headers. Web pages cannot use an API without them. */
-    default boolean isForPages() {
+    default boolean allowsCors() {
         return true;
     }
 

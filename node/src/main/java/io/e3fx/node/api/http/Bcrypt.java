@@ -25,10 +25,10 @@ public final class Bcrypt {
     /**
      * The bcrypt version without the quirks of old implementations. etcd's {@code $2a} hashes can still be verified.
      */
-    private static final String FORM = "$2b";
+    private static final String VERSION = "$2b";
 
     /** bcrypt ignores password bytes beyond this length, as it does in etcd. */
-    private static final int COUNTED_BYTES = 72;
+    private static final int MAX_PASSWORD_BYTES = 72;
 
     private static final int IDLE_SECONDS = 60;
 
@@ -42,15 +42,15 @@ public final class Bcrypt {
     /**
      * Creates the pool; threads start on demand.
      *
-     * @param mostWaiting the capacity of the queue
+     * @param maxQueued the capacity of the queue
      */
-    public Bcrypt(int mostThreads, int mostWaiting, ThreadFactory factory) {
+    public Bcrypt(int maxThreads, int maxQueued, ThreadFactory factory) {
         threads = new ThreadPoolExecutor(
-                mostThreads,
-                mostThreads,
+                maxThreads,
+                maxThreads,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(mostWaiting),
+                new ArrayBlockingQueue<>(maxQueued),
                 factory);
         threads.allowCoreThreadTimeOut(true);
     }
@@ -59,18 +59,18 @@ public final class Bcrypt {
      * Hashes a password with a random salt.
      *
      * @param cost 4 to 31; each step doubles the time
-     * @param form converts the hash to the caller's type
+     * @param convert converts the hash to the caller's type
      */
-    public <T> CompletableFuture<T> hash(byte[] password, int cost, Function<String, T> form) {
-        return later(() -> form.apply(BCrypt.hashpw(counted(password), BCrypt.gensalt(FORM, cost, random))));
+    public <T> CompletableFuture<T> hash(byte[] password, int cost, Function<String, T> convert) {
+        return submit(() -> convert.apply(BCrypt.hashpw(truncated(password), BCrypt.gensalt(VERSION, cost, random))));
     }
 
     /** Checks whether the password matches the hash. */
     public CompletableFuture<Boolean> check(byte[] password, String hash) {
-        return later(() -> BCrypt.checkpw(counted(password), hash));
+        return submit(() -> BCrypt.checkpw(truncated(password), hash));
     }
 
-    private <T> CompletableFuture<T> later(Supplier<T> work) {
+    private <T> CompletableFuture<T> submit(Supplier<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
             threads.execute(() -> {
@@ -86,7 +86,7 @@ public final class Bcrypt {
         return result;
     }
 
-    private static byte[] counted(byte[] password) {
-        return password.length > COUNTED_BYTES ? Arrays.copyOf(password, COUNTED_BYTES) : password;
+    private static byte[] truncated(byte[] password) {
+        return password.length > MAX_PASSWORD_BYTES ? Arrays.copyOf(password, MAX_PASSWORD_BYTES) : password;
     }
 }

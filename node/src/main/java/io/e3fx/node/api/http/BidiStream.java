@@ -7,9 +7,9 @@ package io.e3fx.node.api.http;
  * @param <Q> the request type
  * @param <R> the response type
  */
-public interface BidiStream<Q, R> extends AnswerStream<R> {
+public interface BidiStream<Q, R> extends ResponseStream<R> {
     /** Returns false to pause the delivery of requests. Checked again after {@link Call#wakeUp()}. */
-    default boolean takesRequests() {
+    default boolean acceptsRequests() {
         return true;
     }
 

@@ -15,7 +15,7 @@ final class BodyMemory {
     }
 
     /** Reserves the bytes if they fit in the budget; otherwise reserves nothing and returns false. */
-    boolean take(long more) {
+    boolean tryReserve(long more) {
         if (held.addAndGet(more) <= bytes) {
             return true;
         }
@@ -24,8 +24,8 @@ final class BodyMemory {
     }
 
     /** Releases reserved bytes. */
-    void giveBack(long taken) {
-        held.addAndGet(-taken);
+    void release(long reserved) {
+        held.addAndGet(-reserved);
     }
 
     long heldBytes() {

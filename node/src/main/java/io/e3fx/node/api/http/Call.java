@@ -26,7 +26,7 @@ public interface Call {
     Executor pool();
 
     /**
-     * Signals that {@link AnswerStream#next()} has more to return. May be called on any thread, including the apply
+     * Signals that {@link ResponseStream#next()} has more to return. May be called on any thread, including the apply
      * thread.
      */
     void wakeUp();

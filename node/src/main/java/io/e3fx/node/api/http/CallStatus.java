@@ -12,8 +12,8 @@ public record CallStatus(StatusCode code, String message) {
      * Formats the status as Go clients do, such as {@code rpc error: code = PermissionDenied desc = etcdserver:
      * permission denied}.
      */
-    public String inGo() {
-        return "rpc error: code = " + code.inGo() + " desc = " + message;
+    public String toGoString() {
+        return "rpc error: code = " + code.goName() + " desc = " + message;
     }
 
     public boolean isOk() {

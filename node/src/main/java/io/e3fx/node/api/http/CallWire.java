@@ -19,10 +19,10 @@ interface CallWire<Q, R> {
     }
 
     /** Polls for the next input from the client. */
-    Heard<Q> read();
+    Inbound<Q> read();
 
     /** Whether a write may have more than one response. */
-    boolean takesBatches();
+    boolean supportsBatches();
 
     /** Sends small responses in one write. */
     void write(List<R> messages, Callback callback);
@@ -44,20 +44,20 @@ interface CallWire<Q, R> {
     void release();
 
     /** The result of polling for client input. */
-    sealed interface Heard<Q> {
+    sealed interface Inbound<Q> {
         /** A complete request. */
-        record Message<Q>(Q request) implements Heard<Q> {}
+        record Message<Q>(Q request) implements Inbound<Q> {}
 
         /** No complete request is available yet. */
-        record Nothing<Q>() implements Heard<Q> {}
+        record Nothing<Q>() implements Inbound<Q> {}
 
         /** The client has half-closed the stream. */
-        record End<Q>() implements Heard<Q> {}
+        record End<Q>() implements Inbound<Q> {}
 
         /** The input was rejected; the call ends with this status. */
-        record Refused<Q>(CallStatus status) implements Heard<Q> {}
+        record Rejected<Q>(CallStatus status) implements Inbound<Q> {}
 
         /** The transport failed. */
-        record Broken<Q>(Throwable cause) implements Heard<Q> {}
+        record Broken<Q>(Throwable cause) implements Inbound<Q> {}
     }
 }

@@ -17,7 +17,7 @@ final class ClientCertificate {
      */
     static Optional<String> userName(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();
-        if (!(client.getConnector() instanceof Policy connector) || !connector.namesUsers()) {
+        if (!(client.getConnector() instanceof Policy connector) || !connector.authenticatesUsers()) {
             return Optional.empty();
         }
         SslSessionData session = client.getConnection().getEndPoint().getSslSessionData();
@@ -28,6 +28,6 @@ final class ClientCertificate {
     /** Implemented by the connectors that accept client certificates. */
     interface Policy {
         /** Whether the common name in a client's certificate identifies a user. */
-        boolean namesUsers();
+        boolean authenticatesUsers();
     }
 }

@@ -26,7 +26,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnector.class);
 
     /** The same accept backlog as etcd's, so that a burst of watchers is not refused. */
-    static final int WAITING_CONNECTIONS = 4096;
+    static final int ACCEPT_BACKLOG = 4096;
 
     /**
      * Half of the CPUs: Raft and the other members of a local cluster need the rest. A single selector would limit read
@@ -51,7 +51,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
             setHost(inet.getAddress().getHostAddress());
             setPort(inet.getPort());
         }
-        setAcceptQueueSize(WAITING_CONNECTIONS);
+        setAcceptQueueSize(ACCEPT_BACKLOG);
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
@@ -68,12 +68,12 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         List<ConnectionFactory> protocols = new ArrayList<>();
         protocols.add(new ClientConnection.Factory(configuration));
         if (listener.tls().isEmpty()) {
-            http2.map(limits -> Http2.inPlainText(configuration, limits)).ifPresent(protocols::add);
+            http2.map(limits -> Http2.cleartext(configuration, limits)).ifPresent(protocols::add);
         } else {
-            http2.ifPresent(limits -> protocols.addAll(0, Http2.chosenByTls(configuration, limits)));
+            http2.ifPresent(limits -> protocols.addAll(0, Http2.negotiatedByAlpn(configuration, limits)));
             var tls = new TlsConnection.Factory(
                     listener.tls().get(), protocols.getFirst().getProtocol());
-            protocols.addAll(0, List.of(new PlainHttpRefusal(tls), tls));
+            protocols.addAll(0, List.of(new PlainHttpRejection(tls), tls));
         }
         return protocols.toArray(ConnectionFactory[]::new);
     }
@@ -84,8 +84,8 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
     }
 
     @Override
-    public boolean namesUsers() {
-        return tls.isPresent() && tls.get().namesUsers();
+    public boolean authenticatesUsers() {
+        return tls.isPresent() && tls.get().authenticatesUsers();
     }
 
     boolean isOnLoopback() {

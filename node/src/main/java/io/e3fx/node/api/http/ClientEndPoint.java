@@ -49,12 +49,12 @@ final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNo
     }
 
     @Override
-    public void whenPeerGoes(Runnable action) {
+    public void onDisconnect(Runnable action) {
         disconnectWatch.begin(action);
     }
 
     @Override
-    public void stopLooking() {
+    public void stopDetecting() {
         disconnectWatch.end();
     }
 

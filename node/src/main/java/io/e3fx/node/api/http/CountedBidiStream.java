@@ -5,38 +5,38 @@ import io.e3fx.node.stats.CallMetrics;
 
 /** Records metrics for a call: its start, its end and the size of its messages. */
 final class CountedBidiStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
-    private final BidiStream<Q, R> conversation;
+    private final BidiStream<Q, R> delegate;
     private final CallMetrics.Method calls;
     private final long startNanos = System.nanoTime();
 
     /** Remains CANCELLED if the client disconnects. */
     private StatusCode outcome = StatusCode.CANCELLED;
 
-    CountedBidiStream(BidiStream<Q, R> conversation, CallMetrics.Method calls) {
-        this.conversation = conversation;
+    CountedBidiStream(BidiStream<Q, R> delegate, CallMetrics.Method calls) {
+        this.delegate = delegate;
         this.calls = calls;
-        calls.began();
+        calls.startedAt();
     }
 
     @Override
-    public boolean takesRequests() {
-        return conversation.takesRequests();
+    public boolean acceptsRequests() {
+        return delegate.acceptsRequests();
     }
 
     @Override
     public void receive(Q request) {
         calls.received(request.getSerializedSize());
-        conversation.receive(request);
+        delegate.receive(request);
     }
 
     @Override
     public void receivedAll() {
-        conversation.receivedAll();
+        delegate.receivedAll();
     }
 
     @Override
     public Next<R> next() {
-        return conversation.next();
+        return delegate.next();
     }
 
     @Override
@@ -47,12 +47,12 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
     @Override
     public void endsWith(CallStatus status) {
         outcome = status.code();
-        conversation.endsWith(status);
+        delegate.endsWith(status);
     }
 
     @Override
     public void close() {
-        calls.ended(outcome.inGo(), System.nanoTime() - startNanos);
-        conversation.close();
+        calls.ended(outcome.goName(), System.nanoTime() - startNanos);
+        delegate.close();
     }
 }

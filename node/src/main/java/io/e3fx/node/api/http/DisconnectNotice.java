@@ -21,11 +21,11 @@ interface DisconnectNotice {
     }
 
     /**
-     * Runs {@code action} once if the client closes its side before {@link #stopLooking} is called. Only one action can
+     * Runs {@code action} once if the client closes its side before {@link #stopDetecting} is called. Only one action can
      * be registered at a time.
      */
-    void whenPeerGoes(Runnable action);
+    void onDisconnect(Runnable action);
 
     /** Stops detection and leaves further input to the next reader. */
-    void stopLooking();
+    void stopDetecting();
 }

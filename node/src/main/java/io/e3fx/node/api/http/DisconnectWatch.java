@@ -20,7 +20,7 @@ final class DisconnectWatch {
     private static final byte[] NOTHING = {};
 
     /** Enough for a whole request line. A client has no reason to send more after a pending request. */
-    private static final int MOST_AHEAD_BYTES = 4 << 10;
+    private static final int MAX_READ_AHEAD_BYTES = 4 << 10;
 
     /** The end point's underlying read operation. */
     @FunctionalInterface
@@ -34,7 +34,7 @@ final class DisconnectWatch {
     private final Object lock = new Object();
 
     /** The active probe; guarded by the lock. */
-    private @Nullable Look look;
+    private @Nullable Probe probe;
 
     /** The bytes that the probe has read ahead; guarded by the lock. */
     private byte[] ahead = NOTHING;
@@ -45,20 +45,20 @@ final class DisconnectWatch {
         this.executor = executor;
     }
 
-    /** See {@link DisconnectNotice#whenPeerGoes}. */
+    /** See {@link DisconnectNotice#onDisconnect}. */
     void begin(Runnable action) {
-        Look begun = new Look(action);
+        Probe started = new Probe(action);
         synchronized (lock) {
-            look = begun;
-            endPoint.tryFillInterested(begun);
+            probe = started;
+            endPoint.tryFillInterested(started);
         }
     }
 
-    /** See {@link DisconnectNotice#stopLooking}. */
+    /** See {@link DisconnectNotice#stopDetecting}. */
     void end() {
         synchronized (lock) {
-            if (look != null) {
-                look = null;
+            if (probe != null) {
+                probe = null;
                 endPoint.getFillInterest().onFail(new CancellationException("disconnect detection stopped"));
             }
         }
@@ -82,7 +82,7 @@ final class DisconnectWatch {
      */
     boolean wakesReader() {
         synchronized (lock) {
-            if (look != null || ahead.length == 0) {
+            if (probe != null || ahead.length == 0) {
                 return false;
             }
         }
@@ -90,10 +90,10 @@ final class DisconnectWatch {
         return true;
     }
 
-    private final class Look implements Callback {
+    private final class Probe implements Callback {
         private final Runnable action;
 
-        Look(Runnable action) {
+        Probe(Runnable action) {
             this.action = action;
         }
 
@@ -105,7 +105,7 @@ final class DisconnectWatch {
         @Override
         public void succeeded() {
             synchronized (lock) {
-                if (look != this) {
+                if (probe != this) {
                     return;
                 }
                 if (readAhead()) {
@@ -114,14 +114,14 @@ final class DisconnectWatch {
                     endPoint.tryFillInterested(this);
                     return;
                 }
-                look = null;
+                probe = null;
             }
             action.run();
         }
 
         /** Returns false at end of stream or when the read-ahead buffer is full. */
         private boolean readAhead() {
-            ByteBuffer more = BufferUtil.allocate(MOST_AHEAD_BYTES - ahead.length);
+            ByteBuffer more = BufferUtil.allocate(MAX_READ_AHEAD_BYTES - ahead.length);
             try {
                 if (reading.fill(more) < 0) {
                     return false;
@@ -134,7 +134,7 @@ final class DisconnectWatch {
                 ahead = Arrays.copyOf(ahead, known + more.remaining());
                 more.get(ahead, known, ahead.length - known);
             }
-            return ahead.length < MOST_AHEAD_BYTES;
+            return ahead.length < MAX_READ_AHEAD_BYTES;
         }
     }
 }

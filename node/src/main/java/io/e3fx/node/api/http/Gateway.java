@@ -44,14 +44,14 @@ final class Gateway implements Api {
         String path = exchange.target().path();
         if (path.equals(ROOT)) {
             exchange.headers().add(HttpHeader.LOCATION, PREFIX);
-            exchange.answerEmpty(301);
+            exchange.respondEmpty(301);
             return;
         }
         Optional<Rpc<?, ?>> method = methods.byGatewayPath(path.substring(path.indexOf('/', 1) + 1));
         if (method.isEmpty()) {
-            exchange.afterBody(() -> refuse(exchange, UNKNOWN_PATH));
+            exchange.afterBody(() -> reject(exchange, UNKNOWN_PATH));
         } else if (!exchange.method().equals("POST")) {
-            exchange.afterBody(() -> refuse(exchange, NOT_POST));
+            exchange.afterBody(() -> reject(exchange, NOT_POST));
         } else {
             call(exchange, method.get());
         }
@@ -59,20 +59,20 @@ final class Gateway implements Api {
 
     private <Q extends Message, R extends Message> void call(ServerExchange exchange, Rpc<Q, R> method) {
         if (method.kind() != Rpc.Kind.UNARY) {
-            exchange.callback().leaveOut();
+            exchange.callback().exclude();
         }
         String wait = exchange.header("Grpc-Timeout").orElse("");
         Optional<Duration> given = GrpcText.gatewayTimeout(wait);
         if (given.isEmpty() && !wait.isEmpty()) {
             exchange.afterBody(() ->
-                    refuse(exchange, new CallStatus(StatusCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + wait)));
+                    reject(exchange, new CallStatus(StatusCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + wait)));
             return;
         }
         Optional<Duration> timeout = given.filter(time -> !time.isZero());
         // Over HTTP/1.1, no response is sent before the request body ends, so read all requests first.
         exchange.readBody(
                 limits.json(),
-                new RequestBody.Answers(
+                new RequestBody.Handlers(
                         body -> new ServerCall<>(
                                         exchange.request(),
                                         exchange.callback(),
@@ -80,15 +80,15 @@ final class Gateway implements Api {
                                         method.opener(),
                                         exchange.resources())
                                 .start(timeout),
-                        () -> refuse(
+                        () -> reject(
                                 exchange,
                                 RpcLimits.tooLong(
                                         limits.json().bytes() + 1L,
                                         limits.json().bytes())),
-                        () -> refuse(exchange, RpcLimits.NO_ROOM)));
+                        () -> reject(exchange, RpcLimits.NO_CAPACITY)));
     }
 
-    private static void refuse(ServerExchange exchange, CallStatus status) {
-        JsonWire.refuse(exchange, status, exchange.callback());
+    private static void reject(ServerExchange exchange, CallStatus status) {
+        JsonWire.reject(exchange, status, exchange.callback());
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
  */
 public final class GoSyntax {
     /** Go's nesting limit. */
-    private static final int MOST_LEVELS = 10_000;
+    private static final int MAX_DEPTH = 10_000;
 
     private static final int END = -1;
 
@@ -25,11 +25,11 @@ public final class GoSyntax {
         try {
             GoSyntax syntax = new GoSyntax(text, 0);
             syntax.firstValue();
-            if (syntax.afterBlanks() != END) {
-                throw syntax.wrong("after top-level value");
+            if (syntax.skipWhitespace() != END) {
+                throw syntax.error("after top-level value");
             }
             return Optional.empty();
-        } catch (WrongException e) {
+        } catch (SyntaxException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
@@ -38,18 +38,18 @@ public final class GoSyntax {
      * Returns the end offset of the first value at or after {@code from}, ignoring any text that follows. Like Go's
      * streaming decoder, it reports truncated input with a different message than {@link #problem}.
      */
-    static int end(byte[] text, int from) throws WrongException {
+    static int end(byte[] text, int from) throws SyntaxException {
         GoSyntax syntax = new GoSyntax(text, from);
         try {
             syntax.firstValue();
             return syntax.at;
-        } catch (WrongException e) {
-            throw syntax.peek() == END ? new WrongException("unexpected EOF") : e;
+        } catch (SyntaxException e) {
+            throw syntax.peek() == END ? new SyntaxException("unexpected EOF") : e;
         }
     }
 
     /** Iterative, so that deeply nested input cannot overflow the stack. */
-    private void firstValue() throws WrongException {
+    private void firstValue() throws SyntaxException {
         StringBuilder open = new StringBuilder();
         do {
             boolean isOpened = value(open);
@@ -60,12 +60,12 @@ public final class GoSyntax {
     }
 
     /** Reads a value, or only the start of a non-empty object or array. Returns true if a nested value comes next. */
-    private boolean value(StringBuilder open) throws WrongException {
-        int first = afterBlanks();
+    private boolean value(StringBuilder open) throws SyntaxException {
+        int first = skipWhitespace();
         switch (first) {
             case '{' -> {
                 open(open, '{');
-                if (afterBlanks() == '}') {
+                if (skipWhitespace() == '}') {
                     return close(open);
                 }
                 key();
@@ -73,7 +73,7 @@ public final class GoSyntax {
             }
             case '[' -> {
                 open(open, '[');
-                return afterBlanks() != ']' || close(open);
+                return skipWhitespace() != ']' || close(open);
             }
             case '"' -> string();
             case 't' -> literal("true");
@@ -84,9 +84,9 @@ public final class GoSyntax {
         return false;
     }
 
-    private void open(StringBuilder open, char bracket) throws WrongException {
-        if (open.length() == MOST_LEVELS) {
-            throw wrong("exceeded max depth");
+    private void open(StringBuilder open, char bracket) throws SyntaxException {
+        if (open.length() == MAX_DEPTH) {
+            throw error("exceeded max depth");
         }
         open.append(bracket);
         at++;
@@ -99,10 +99,10 @@ public final class GoSyntax {
     }
 
     /** Reads the closing brackets after a value, up to the next comma. */
-    private void closeAll(StringBuilder open) throws WrongException {
+    private void closeAll(StringBuilder open) throws SyntaxException {
         while (!open.isEmpty()) {
             boolean inObject = open.charAt(open.length() - 1) == '{';
-            int next = afterBlanks();
+            int next = skipWhitespace();
             if (next == ',') {
                 at++;
                 if (inObject) {
@@ -111,29 +111,29 @@ public final class GoSyntax {
                 return;
             }
             if (next != (inObject ? '}' : ']')) {
-                throw wrong(inObject ? "after object key:value pair" : "after array element");
+                throw error(inObject ? "after object key:value pair" : "after array element");
             }
             close(open);
         }
     }
 
-    private void key() throws WrongException {
-        if (afterBlanks() != '"') {
-            throw wrong("looking for beginning of object key string");
+    private void key() throws SyntaxException {
+        if (skipWhitespace() != '"') {
+            throw error("looking for beginning of object key string");
         }
         string();
-        if (afterBlanks() != ':') {
-            throw wrong("after object key");
+        if (skipWhitespace() != ':') {
+            throw error("after object key");
         }
         at++;
     }
 
-    private void string() throws WrongException {
+    private void string() throws SyntaxException {
         at++;
         while (peek() != '"') {
             int next = peek();
             if (next < ' ') {
-                throw wrong("in string literal");
+                throw error("in string literal");
             }
             at++;
             if (next == '\\') {
@@ -143,28 +143,28 @@ public final class GoSyntax {
         at++;
     }
 
-    private void escape() throws WrongException {
+    private void escape() throws SyntaxException {
         if (peek() == END || "bfnrt\\/\"u".indexOf(peek()) < 0) {
-            throw wrongInside("in string escape code");
+            throw errorInToken("in string escape code");
         }
         boolean isUnicode = peek() == 'u';
         at++;
         for (int i = 0; isUnicode && i < 4; i++) {
             if (Character.digit(peek(), 16) < 0) {
-                throw wrongInside("in \\u hexadecimal character escape");
+                throw errorInToken("in \\u hexadecimal character escape");
             }
             at++;
         }
     }
 
-    private void number(int first) throws WrongException {
+    private void number(int first) throws SyntaxException {
         if (first == '-') {
             at++;
             if (!isDigit()) {
-                throw wrongInside("in numeric literal");
+                throw errorInToken("in numeric literal");
             }
         } else if (!isDigit()) {
-            throw wrong("looking for beginning of value");
+            throw error("looking for beginning of value");
         }
         boolean isZero = peek() == '0';
         at++;
@@ -173,20 +173,20 @@ public final class GoSyntax {
         }
         if (peek() == '.') {
             at++;
-            someDigits("after decimal point in numeric literal");
+            requireDigits("after decimal point in numeric literal");
         }
         if (peek() == 'e' || peek() == 'E') {
             at++;
             if (peek() == '+' || peek() == '-') {
                 at++;
             }
-            someDigits("in exponent of numeric literal");
+            requireDigits("in exponent of numeric literal");
         }
     }
 
-    private void someDigits(String where) throws WrongException {
+    private void requireDigits(String where) throws SyntaxException {
         if (!isDigit()) {
-            throw wrongInside(where);
+            throw errorInToken(where);
         }
         digits();
     }
@@ -197,10 +197,10 @@ public final class GoSyntax {
         }
     }
 
-    private void literal(String word) throws WrongException {
+    private void literal(String word) throws SyntaxException {
         for (int i = 0; i < word.length(); i++) {
             if (peek() != word.charAt(i)) {
-                throw wrongInside("in literal %s (expecting '%s')".formatted(word, word.charAt(i)));
+                throw errorInToken("in literal %s (expecting '%s')".formatted(word, word.charAt(i)));
             }
             at++;
         }
@@ -214,28 +214,28 @@ public final class GoSyntax {
         return at < text.length ? text[at] & 0xff : END;
     }
 
-    private int afterBlanks() {
+    private int skipWhitespace() {
         while (peek() == ' ' || peek() == '\t' || peek() == '\r' || peek() == '\n') {
             at++;
         }
         return peek();
     }
 
-    private WrongException wrong(String where) {
-        return peek() == END ? new WrongException("unexpected end of JSON input") : wrongInside(where);
+    private SyntaxException error(String where) {
+        return peek() == END ? new SyntaxException("unexpected end of JSON input") : errorInToken(where);
     }
 
     /** Creates an error for a position inside a token, where Go reports the end of input as a space. */
-    private WrongException wrongInside(String where) {
+    private SyntaxException errorInToken(String where) {
         int found = peek() == END ? ' ' : peek();
-        return new WrongException("invalid character " + GoText.quotedCharacter(found) + " " + where);
+        return new SyntaxException("invalid character " + GoText.quotedCharacter(found) + " " + where);
     }
 
     /** The text is not valid JSON. */
-    static final class WrongException extends Exception {
+    static final class SyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        WrongException(String message) {
+        SyntaxException(String message) {
             super(message);
         }
     }

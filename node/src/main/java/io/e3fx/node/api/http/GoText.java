@@ -25,7 +25,7 @@ public final class GoText {
     }
 
     /** Replaces each unpaired surrogate with U+FFFD, so that the text can be encoded as UTF-8. */
-    public static String withoutHalves(String text) {
+    public static String replaceLoneSurrogates(String text) {
         StringBuilder whole = new StringBuilder(text.length());
         text.codePoints()
                 .map(point -> Character.getType(point) == Character.SURROGATE ? '\ufffd' : point)

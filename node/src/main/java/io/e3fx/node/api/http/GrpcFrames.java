@@ -27,7 +27,7 @@ final class GrpcFrames {
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
     private byte[] message = new byte[0];
     private int length;
-    private long taken;
+    private long reservedBytes;
     private Content.@Nullable Chunk chunk;
 
     /** The encoding of messages whose compression flag is set. */
@@ -44,7 +44,7 @@ final class GrpcFrames {
     }
 
     /** Polls for the next message and decompresses it if necessary. */
-    CallWire.Heard<byte[]> next() {
+    CallWire.Inbound<byte[]> next() {
         while (true) {
             Content.Chunk current = chunk;
             if (current == null || (!current.hasRemaining() && !current.isLast())) {
@@ -53,44 +53,44 @@ final class GrpcFrames {
                 chunk = current;
             }
             if (current == null) {
-                return new CallWire.Heard.Nothing<>();
+                return new CallWire.Inbound.Nothing<>();
             }
             if (Content.Chunk.isFailure(current)) {
-                return new CallWire.Heard.Broken<>(current.getFailure());
+                return new CallWire.Inbound.Broken<>(current.getFailure());
             }
             while (head.hasRemaining() && current.hasRemaining()) {
                 head.put(current.getByteBuffer().get());
             }
             if (isOversized()) {
-                return new CallWire.Heard.Refused<>(RpcLimits.tooLong(bytesToCome(), limit));
+                return new CallWire.Inbound.Rejected<>(RpcLimits.tooLong(declaredLength(), limit));
             }
-            if (!makeRoom(current.remaining())) {
-                return new CallWire.Heard.Refused<>(RpcLimits.NO_ROOM);
+            if (!ensureCapacity(current.remaining())) {
+                return new CallWire.Inbound.Rejected<>(RpcLimits.NO_CAPACITY);
             }
             if (take(current.getByteBuffer())) {
                 return message();
             }
             if (!current.hasRemaining() && current.isLast()) {
                 return head.position() == 0
-                        ? new CallWire.Heard.End<>()
-                        : new CallWire.Heard.Refused<>(new CallStatus(StatusCode.INTERNAL, "unexpected EOF"));
+                        ? new CallWire.Inbound.End<>()
+                        : new CallWire.Inbound.Rejected<>(new CallStatus(StatusCode.INTERNAL, "unexpected EOF"));
             }
         }
     }
 
     /** Grows the buffer for the available bytes. Returns false if the shared memory budget is exhausted. */
-    private boolean makeRoom(int available) {
-        int wanted = (int) bytesToCome();
+    private boolean ensureCapacity(int available) {
+        int wanted = (int) declaredLength();
         int needed = length + Math.min(wanted - length, available);
         if (needed <= message.length) {
             return true;
         }
         int larger = Math.min(wanted, Math.max(needed, Math.max(FIRST_BYTES, 2 * message.length)));
-        long more = larger > FIRST_BYTES ? larger - taken : 0;
-        if (!memory.take(more)) {
+        long more = larger > FIRST_BYTES ? larger - reservedBytes : 0;
+        if (!memory.tryReserve(more)) {
             return false;
         }
-        taken += more;
+        reservedBytes += more;
         message = Arrays.copyOf(message, larger);
         return true;
     }
@@ -100,7 +100,7 @@ final class GrpcFrames {
         if (head.hasRemaining()) {
             return false;
         }
-        int wanted = (int) bytesToCome();
+        int wanted = (int) declaredLength();
         int more = Math.min(wanted - length, bytes.remaining());
         bytes.get(message, length, more);
         length += more;
@@ -108,43 +108,43 @@ final class GrpcFrames {
     }
 
     /** Returns the length of the current message, or 0 until its prefix has been read. */
-    private long bytesToCome() {
+    private long declaredLength() {
         return head.hasRemaining() ? 0 : Integer.toUnsignedLong(head.getInt(1));
     }
 
-    private CallWire.Heard<byte[]> message() {
+    private CallWire.Inbound<byte[]> message() {
         byte[] whole = message;
-        boolean isPacked = head.get(0) != 0;
+        boolean isCompressed = head.get(0) != 0;
         head.clear();
-        letGo();
-        if (!isPacked) {
-            return new CallWire.Heard.Message<>(whole);
+        releaseMessage();
+        if (!isCompressed) {
+            return new CallWire.Inbound.Message<>(whole);
         }
         return switch (compression) {
-            case GZIP -> unpacked(whole);
+            case GZIP -> decompress(whole);
             case NONE ->
-                new CallWire.Heard.Refused<>(new CallStatus(
+                new CallWire.Inbound.Rejected<>(new CallStatus(
                         StatusCode.INTERNAL, "grpc: compressed flag set with identity or empty encoding"));
         };
     }
 
-    private CallWire.Heard<byte[]> unpacked(byte[] packed) {
-        try (var gzip = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+    private CallWire.Inbound<byte[]> decompress(byte[] compressed) {
+        try (var gzip = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
             byte[] bytes = gzip.readNBytes(limit + 1);
             return bytes.length > limit
-                    ? new CallWire.Heard.Refused<>(RpcLimits.tooLong(bytes.length, limit))
-                    : new CallWire.Heard.Message<>(bytes);
+                    ? new CallWire.Inbound.Rejected<>(RpcLimits.tooLong(bytes.length, limit))
+                    : new CallWire.Inbound.Message<>(bytes);
         } catch (IOException e) {
-            return new CallWire.Heard.Refused<>(new CallStatus(
+            return new CallWire.Inbound.Rejected<>(new CallStatus(
                     StatusCode.INTERNAL, "grpc: failed to decompress the received message: " + e.getMessage()));
         }
     }
 
-    private void letGo() {
+    private void releaseMessage() {
         message = new byte[0];
         length = 0;
-        memory.giveBack(taken);
-        taken = 0;
+        memory.release(reservedBytes);
+        reservedBytes = 0;
     }
 
     private void releaseChunk() {
@@ -157,12 +157,12 @@ final class GrpcFrames {
 
     /** Whether the message that is being read was rejected for its length. */
     boolean isOversized() {
-        return bytesToCome() > limit;
+        return declaredLength() > limit;
     }
 
     /** Releases buffered input that was not consumed. */
     void release() {
         releaseChunk();
-        letGo();
+        releaseMessage();
     }
 }

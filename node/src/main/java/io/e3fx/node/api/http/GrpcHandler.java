@@ -57,7 +57,7 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
         methods.byPath(path)
                 .ifPresentOrElse(
                         method -> begin(method, request, response, callback),
-                        () -> GrpcWire.refuse(response, methods.unknown(path), callback));
+                        () -> GrpcWire.reject(response, methods.unknown(path), callback));
         return true;
     }
 
@@ -74,7 +74,7 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
                 CallStatus status = new CallStatus(
                         StatusCode.UNIMPLEMENTED,
                         "grpc: Decompressor is not installed for grpc-encoding \"" + encoding + "\"");
-                GrpcWire.refuse(response, status, callback);
+                GrpcWire.reject(response, status, callback);
                 return;
             }
         }
@@ -82,14 +82,14 @@ final class GrpcHandler extends Handler.Abstract.NonBlocking {
         Optional<Duration> timeout = Optional.ofNullable(wait).flatMap(GrpcText::timeout);
         if (wait != null && timeout.isEmpty()) {
             CallStatus status = new CallStatus(StatusCode.INTERNAL, "malformed grpc-timeout: " + wait);
-            GrpcWire.refuse(response, status, callback);
+            GrpcWire.reject(response, status, callback);
             return;
         }
         GrpcFrames frames = new GrpcFrames(request, compression, limits.requestBytes(), resources.bodies());
         var wire = new GrpcWire<Q, R>(request, response, frames, method.emptyRequest());
-        Callback whenOver =
+        Callback onComplete =
                 Callback.from(callback.getInvocationType(), () -> finish(request, frames, callback), callback::failed);
-        new ServerCall<>(request, whenOver, wire, method.opener(), resources).start(timeout);
+        new ServerCall<>(request, onComplete, wire, method.opener(), resources).start(timeout);
     }
 
     /**

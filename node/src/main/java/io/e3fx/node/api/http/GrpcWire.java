@@ -28,7 +28,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     private final GrpcFrames frames;
     private final Q emptyRequest;
     private final HttpFields.Mutable trailers = HttpFields.build();
-    private boolean hasAnswered;
+    private boolean hasResponded;
 
     GrpcWire(Request request, Response response, GrpcFrames frames, Q emptyRequest) {
         this.request = request;
@@ -48,28 +48,28 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     @Override
-    public Heard<Q> read() {
+    public Inbound<Q> read() {
         return switch (frames.next()) {
-            case Heard.Message(byte[] bytes) -> parse(bytes);
-            case Heard.Nothing() -> new Heard.Nothing<>();
-            case Heard.End() -> new Heard.End<>();
-            case Heard.Refused(CallStatus status) -> new Heard.Refused<>(status);
-            case Heard.Broken(Throwable cause) -> new Heard.Broken<>(cause);
+            case Inbound.Message(byte[] bytes) -> parse(bytes);
+            case Inbound.Nothing() -> new Inbound.Nothing<>();
+            case Inbound.End() -> new Inbound.End<>();
+            case Inbound.Rejected(CallStatus status) -> new Inbound.Rejected<>(status);
+            case Inbound.Broken(Throwable cause) -> new Inbound.Broken<>(cause);
         };
     }
 
     @SuppressWarnings("unchecked") // a message's parser makes messages of its type
-    private Heard<Q> parse(byte[] bytes) {
+    private Inbound<Q> parse(byte[] bytes) {
         try {
-            return new Heard.Message<>((Q) emptyRequest.getParserForType().parseFrom(bytes));
+            return new Inbound.Message<>((Q) emptyRequest.getParserForType().parseFrom(bytes));
         } catch (InvalidProtocolBufferException e) {
-            return new Heard.Refused<>(
+            return new Inbound.Rejected<>(
                     new CallStatus(StatusCode.INTERNAL, "grpc: error unmarshalling request: " + e.getMessage()));
         }
     }
 
     @Override
-    public boolean takesBatches() {
+    public boolean supportsBatches() {
         return true;
     }
 
@@ -112,20 +112,20 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     private void begin() {
-        if (!hasAnswered) {
-            hasAnswered = true;
+        if (!hasResponded) {
+            hasResponded = true;
             response.setTrailersSupplier(() -> trailers);
         }
     }
 
     @Override
     public void end(CallStatus status, Callback callback) {
-        end(status, hasAnswered ? trailers : response.getHeaders());
+        end(status, hasResponded ? trailers : response.getHeaders());
         response.write(true, BufferUtil.EMPTY_BUFFER, callback);
     }
 
     /** Ends a call with a trailers-only response. */
-    static void refuse(Response response, CallStatus status, Callback callback) {
+    static void reject(Response response, CallStatus status, Callback callback) {
         end(status, response.getHeaders());
         response.write(true, BufferUtil.EMPTY_BUFFER, callback);
     }

@@ -32,12 +32,12 @@ final class Http2 {
      * Creates the factory for cleartext HTTP/2 on the same port as HTTP/1.1. Clients start with the {@code PRI *}
      * preface, which must reach this factory unchanged.
      */
-    static ConnectionFactory inPlainText(HttpConfiguration configuration, RpcLimits limits) {
-        return configured(new AtOnce(configuration), limits);
+    static ConnectionFactory cleartext(HttpConfiguration configuration, RpcLimits limits) {
+        return configured(new PriorKnowledgeOnly(configuration), limits);
     }
 
     /** Creates the factories that go between TLS and HTTP/1.1. The handshake selects the protocol through ALPN. */
-    static List<ConnectionFactory> chosenByTls(HttpConfiguration configuration, RpcLimits limits) {
+    static List<ConnectionFactory> negotiatedByAlpn(HttpConfiguration configuration, RpcLimits limits) {
         var choice = new ALPNServerConnectionFactory();
         choice.setDefaultProtocol(HttpVersion.HTTP_1_1.asString());
         return List.of(choice, configured(new HTTP2ServerConnectionFactory(configuration), limits));
@@ -47,16 +47,16 @@ final class Http2 {
      * Ignores requests to upgrade from HTTP/1.1, as etcd does. The JDK's client requests an upgrade every time, and no
      * client benefits from one.
      */
-    private static final class AtOnce extends HTTP2CServerConnectionFactory {
-        AtOnce(HttpConfiguration configuration) {
+    private static final class PriorKnowledgeOnly extends HTTP2CServerConnectionFactory {
+        PriorKnowledgeOnly(HttpConfiguration configuration) {
             super(configuration);
         }
 
         @Override
         public @Nullable Connection upgradeConnection(
-                Connector connector, EndPoint endPoint, MetaData.Request request, HttpFields.Mutable answer) {
+                Connector connector, EndPoint endPoint, MetaData.Request request, HttpFields.Mutable responseHeaders) {
             return HttpMethod.PRI.is(request.getMethod())
-                    ? super.upgradeConnection(connector, endPoint, request, answer)
+                    ? super.upgradeConnection(connector, endPoint, request, responseHeaders)
                     : null;
         }
     }

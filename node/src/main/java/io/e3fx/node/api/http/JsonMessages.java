@@ -17,12 +17,12 @@ final class JsonMessages<Q extends Message> {
     }
 
     @SuppressWarnings("unchecked") // a message's builder makes messages of its type
-    CallWire.Heard<Q> next() {
+    CallWire.Inbound<Q> next() {
         while (at < text.length && " \t\r\n".indexOf(text[at]) >= 0) {
             at++;
         }
         if (at == text.length) {
-            return new CallWire.Heard.End<>();
+            return new CallWire.Inbound.End<>();
         }
         try {
             int start = at;
@@ -34,9 +34,9 @@ final class JsonMessages<Q extends Message> {
                 text = Arrays.copyOfRange(text, at, text.length);
                 at = 0;
             }
-            return new CallWire.Heard.Message<>((Q) message.build());
-        } catch (GoSyntax.WrongException | JsonReader.MismatchException e) {
-            return new CallWire.Heard.Refused<>(
+            return new CallWire.Inbound.Message<>((Q) message.build());
+        } catch (GoSyntax.SyntaxException | JsonReader.MismatchException e) {
+            return new CallWire.Inbound.Rejected<>(
                     new CallStatus(StatusCode.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
         }
     }

@@ -38,10 +38,10 @@ final class JsonReader {
             .build();
 
     /** The same nesting limit as in protobuf's binary format. */
-    private static final int DEPTH = 100;
+    private static final int MAX_DEPTH = 100;
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
-    private static final int NUMBER_LENGTH = 1000;
+    private static final int MAX_NUMBER_LENGTH = 1000;
 
     private final byte[] text;
     private final JsonParser parser;
@@ -76,7 +76,7 @@ final class JsonReader {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw unexpected();
         }
-        if (level > DEPTH) {
+        if (level > MAX_DEPTH) {
             throw new MismatchException("exceeded max recursion depth");
         }
         Set<FieldDescriptor> seen = new HashSet<>();
@@ -90,7 +90,7 @@ final class JsonReader {
             }
             FieldDescriptor field = known.get();
             if (!seen.add(field)) {
-                throw wrong(name, "duplicate field " + token(name));
+                throw mismatch(name, "duplicate field " + token(name));
             }
             if (value == JsonToken.VALUE_NULL) {
                 continue;
@@ -101,7 +101,7 @@ final class JsonReader {
             }
             OneofDescriptor choice = field.getContainingOneof();
             if (choice != null && message.hasOneof(choice)) {
-                throw wrong(
+                throw mismatch(
                         name, "error parsing %s, oneof %s is already set".formatted(token(name), choice.getFullName()));
             }
             value(message, field, level).ifPresent(read -> message.setField(field, read));
@@ -147,7 +147,7 @@ final class JsonReader {
         };
         if (read.isEmpty()) {
             int at = position();
-            throw wrong(
+            throw mismatch(
                     at,
                     "invalid value for %s field %s: %s"
                             .formatted(
@@ -187,7 +187,7 @@ final class JsonReader {
     private Optional<BigInteger> integer(FieldDescriptor field) {
         boolean isNumber = parser.currentToken().isNumeric() || parser.currentToken() == JsonToken.VALUE_STRING;
         String number = isNumber ? parser.getString() : "";
-        if (number.length() > NUMBER_LENGTH || !NUMBER.matcher(number).matches()) {
+        if (number.length() > MAX_NUMBER_LENGTH || !NUMBER.matcher(number).matches()) {
             return Optional.empty();
         }
         boolean isUnsigned = switch (field.getType()) {
@@ -218,21 +218,21 @@ final class JsonReader {
         try {
             int end = isBracket ? start + 1 : GoSyntax.end(text, start);
             return new String(text, start, end - start, UTF_8);
-        } catch (GoSyntax.WrongException e) {
+        } catch (GoSyntax.SyntaxException e) {
             throw new IllegalStateException("the input was already validated as JSON", e);
         }
     }
 
     private MismatchException unexpected() {
         int at = position();
-        return new MismatchException("syntax error " + place(at) + ": unexpected token " + token(at));
+        return new MismatchException("syntax error " + location(at) + ": unexpected token " + token(at));
     }
 
-    private MismatchException wrong(int at, String what) {
-        return new MismatchException(place(at) + ": " + what);
+    private MismatchException mismatch(int at, String what) {
+        return new MismatchException(location(at) + ": " + what);
     }
 
-    private String place(int at) {
+    private String location(int at) {
         String before = new String(text, 0, at, UTF_8);
         String line = before.substring(before.lastIndexOf('\n') + 1);
         long lines = before.chars().filter(letter -> letter == '\n').count() + 1;

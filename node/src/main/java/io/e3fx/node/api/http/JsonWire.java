@@ -23,7 +23,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     private final ServerExchange exchange;
     private final Rpc<Q, R> method;
     private final JsonMessages<Q> requests;
-    private ByteBuffer onlyAnswer = BufferUtil.EMPTY_BUFFER;
+    private ByteBuffer unaryResponse = BufferUtil.EMPTY_BUFFER;
     private boolean hasRead;
     private boolean hasWritten;
 
@@ -48,29 +48,29 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
      * watch-bad-json).
      */
     @Override
-    public Heard<Q> read() {
+    public Inbound<Q> read() {
         if (method.kind() == Rpc.Kind.BIDIRECTIONAL) {
-            Heard<Q> next = requests.next();
-            return next instanceof Heard.Refused ? new Heard.End<>() : next;
+            Inbound<Q> next = requests.next();
+            return next instanceof Inbound.Rejected ? new Inbound.End<>() : next;
         }
         if (hasRead) {
-            return new Heard.End<>();
+            return new Inbound.End<>();
         }
         hasRead = true;
-        Heard<Q> only = requests.next();
-        return only instanceof Heard.End ? new Heard.Message<>(method.emptyRequest()) : only;
+        Inbound<Q> only = requests.next();
+        return only instanceof Inbound.End ? new Inbound.Message<>(method.emptyRequest()) : only;
     }
 
     /** Each response of a stream is one HTTP chunk, as in etcd: some clients parse each chunk as a JSON document. */
     @Override
-    public boolean takesBatches() {
+    public boolean supportsBatches() {
         return false;
     }
 
     @Override
     public void write(List<R> messages, Callback callback) {
         if (method.kind() == Rpc.Kind.UNARY) {
-            onlyAnswer = JsonWriter.only(messages.getFirst());
+            unaryResponse = JsonWriter.only(messages.getFirst());
             callback.succeeded();
             return;
         }
@@ -110,12 +110,12 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     public void end(CallStatus status, Callback callback) {
         if (status.isOk()) {
             begin();
-            exchange.response().write(true, onlyAnswer, callback);
+            exchange.response().write(true, unaryResponse, callback);
         } else if (method.kind() == Rpc.Kind.UNARY && hasWritten) {
             // The deadline passed while the response was being written; it is complete.
             exchange.response().write(true, BufferUtil.EMPTY_BUFFER, callback);
         } else if (method.kind() == Rpc.Kind.UNARY) {
-            refuse(exchange, status, callback);
+            reject(exchange, status, callback);
         } else {
             if (!hasWritten) {
                 exchange.response().setStatus(status.code().httpStatus());
@@ -126,7 +126,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
     }
 
     /** Ends a call with an error response. */
-    static void refuse(ServerExchange exchange, CallStatus status, Callback callback) {
+    static void reject(ServerExchange exchange, CallStatus status, Callback callback) {
         if (status.code() == StatusCode.UNAUTHENTICATED) {
             exchange.addHeader("WWW-Authenticate", status.message());
         }

@@ -20,7 +20,7 @@ final class OpenCalls implements Connection.Listener {
     private OpenCalls() {}
 
     /** The open calls on the connection of a request. */
-    static OpenCalls beside(Request request) {
+    static OpenCalls of(Request request) {
         ConnectionMetaData client = request.getConnectionMetaData();
         synchronized (client) {
             if (client.getAttribute(ATTRIBUTE) instanceof OpenCalls known) {

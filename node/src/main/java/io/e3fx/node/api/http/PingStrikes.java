@@ -15,7 +15,7 @@ final class PingStrikes {
      * Whether the next ping is exempt. The first ping is, as is a ping after a response, which clients send to estimate
      * bandwidth.
      */
-    private volatile boolean isExcused = true;
+    private volatile boolean isExempt = true;
 
     // Guarded by this.
     private long lastPingNanos;
@@ -27,13 +27,13 @@ final class PingStrikes {
 
     /** Records that headers or data were sent to the client. */
     void responded() {
-        isExcused = true;
+        isExempt = true;
     }
 
     /** Records a client ping and returns whether the client has exceeded the limit. */
     synchronized boolean isTooMany(long nowNanos, boolean hasOpenCalls) {
-        if (isExcused) {
-            isExcused = false;
+        if (isExempt) {
+            isExempt = false;
             strikes = 0;
         } else if (nowNanos - lastPingNanos < (hasOpenCalls ? minTime : MIN_IDLE_TIME).toNanos()) {
             strikes++;

@@ -13,17 +13,17 @@ import java.util.concurrent.TimeUnit;
  * or an old change as new. Thread-safe.
  */
 public final class Readiness {
-    private final Duration patience;
+    private final Duration timeout;
     private final Map<Object, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
     private volatile boolean isReady;
 
     /**
      * Starts in the not-ready state.
      *
-     * @param patience the maximum time that a request waits for readiness
+     * @param timeout the maximum time that a request waits for readiness
      */
-    public Readiness(Duration patience) {
-        this.patience = patience;
+    public Readiness(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** Marks the member as ready and releases the waiting requests. */
@@ -46,10 +46,10 @@ public final class Readiness {
         if (isReady) {
             request.complete(null);
         }
-        CompletableFuture<Void> answer = request.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+        CompletableFuture<Void> result = request.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionallyCompose(_ ->
                         CompletableFuture.failedFuture(new NotCommittedException("this member has not caught up yet")));
         var _ = request.whenComplete((_, _) -> waiting.remove(key));
-        return answer;
+        return result;
     }
 }

@@ -21,10 +21,10 @@ public final class RequestBody implements Invocable.Task {
     private final ServerExchange exchange;
     private final Bounds bounds;
     private final BodyMemory memory;
-    private final Answers answers;
+    private final Handlers handlers;
     private byte[] body;
     private int length;
-    private long taken;
+    private long reservedBytes;
     private long dropped;
     private Result result = Result.READ;
 
@@ -42,28 +42,28 @@ public final class RequestBody implements Invocable.Task {
      *
      * @param whole receives the complete body
      * @param tooLong responds if the body exceeds the size limit
-     * @param noRoom responds if the shared memory budget is exhausted
+     * @param noCapacity responds if the shared memory budget is exhausted
      */
-    public record Answers(Consumer<byte[]> whole, Runnable tooLong, Runnable noRoom) {}
+    public record Handlers(Consumer<byte[]> whole, Runnable tooLong, Runnable noCapacity) {}
 
     private enum Result {
         READ,
         TOO_LONG,
-        NO_ROOM
+        NO_CAPACITY
     }
 
-    private RequestBody(ServerExchange exchange, Bounds bounds, BodyMemory memory, Answers answers) {
+    private RequestBody(ServerExchange exchange, Bounds bounds, BodyMemory memory, Handlers handlers) {
         this.exchange = exchange;
         this.bounds = bounds;
         this.memory = memory;
-        this.answers = answers;
+        this.handlers = handlers;
         long announced = exchange.request().getLength();
         this.body = new byte[Math.clamp(announced, 0, FIRST_BYTES)];
     }
 
     /** Reads the body and runs the matching handler once it has been received or discarded. */
-    static void read(ServerExchange exchange, Bounds bounds, BodyMemory memory, Answers answers) {
-        new RequestBody(exchange, bounds, memory, answers).run();
+    static void read(ServerExchange exchange, Bounds bounds, BodyMemory memory, Handlers handlers) {
+        new RequestBody(exchange, bounds, memory, handlers).run();
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class RequestBody implements Invocable.Task {
                 return;
             }
             if (Content.Chunk.isFailure(chunk)) {
-                letGo();
+                releaseBuffer();
                 exchange.callback().failed(chunk.getFailure());
                 return;
             }
@@ -98,9 +98,9 @@ public final class RequestBody implements Invocable.Task {
     private void take(Content.Chunk chunk) {
         int more = chunk.remaining();
         if (result == Result.READ) {
-            result = room(more);
+            result = ensureCapacity(more);
             if (result != Result.READ) {
-                letGo();
+                releaseBuffer();
             }
         }
         if (result == Result.READ) {
@@ -111,7 +111,7 @@ public final class RequestBody implements Invocable.Task {
         }
     }
 
-    private Result room(int more) {
+    private Result ensureCapacity(int more) {
         if (more > bounds.bytes() - length) {
             return Result.TOO_LONG;
         }
@@ -119,20 +119,20 @@ public final class RequestBody implements Invocable.Task {
             long announced = exchange.request().getLength();
             long wanted = announced < 0 ? 2L * body.length : Math.min(announced, 2L * body.length);
             int larger = Math.clamp(wanted, length + more, bounds.bytes());
-            long uncounted = larger > FIRST_BYTES ? larger - taken : 0;
-            if (!memory.take(uncounted)) {
-                return Result.NO_ROOM;
+            long uncounted = larger > FIRST_BYTES ? larger - reservedBytes : 0;
+            if (!memory.tryReserve(uncounted)) {
+                return Result.NO_CAPACITY;
             }
-            taken += uncounted;
+            reservedBytes += uncounted;
             body = Arrays.copyOf(body, larger);
         }
         return Result.READ;
     }
 
-    private void letGo() {
+    private void releaseBuffer() {
         body = new byte[0];
-        memory.giveBack(taken);
-        taken = 0;
+        memory.release(reservedBytes);
+        reservedBytes = 0;
     }
 
     private void finish(boolean whole) {
@@ -143,11 +143,11 @@ public final class RequestBody implements Invocable.Task {
             case READ -> {
                 byte[] read = length == body.length ? body : Arrays.copyOf(body, length);
                 // Release the memory before responding, because the client may send its next body immediately.
-                letGo();
-                exchange.attempt(() -> answers.whole().accept(read));
+                releaseBuffer();
+                exchange.attempt(() -> handlers.whole().accept(read));
             }
-            case TOO_LONG -> answers.tooLong().run();
-            case NO_ROOM -> answers.noRoom().run();
+            case TOO_LONG -> handlers.tooLong().run();
+            case NO_CAPACITY -> handlers.noCapacity().run();
         }
     }
 }

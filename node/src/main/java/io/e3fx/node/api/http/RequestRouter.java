@@ -40,23 +40,23 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         String path = target.map(RequestTarget::path).orElse("");
         Optional<Api> api = api(path);
         HttpMetrics.Endpoint endpoint = api.map(found -> found.group(path)).orElse(HttpMetrics.Endpoint.OTHER);
-        TimedAnswer timed = new TimedAnswer(requests, endpoint, request, response, callback);
+        TimedResponse timed = new TimedResponse(requests, endpoint, request, response, callback);
         if (target.isEmpty()) {
-            UnreadBody.passOver(request, response, () -> Response.writeError(request, response, timed, 400));
+            UnreadBody.drain(request, response, () -> Response.writeError(request, response, timed, 400));
             return true;
         }
         ServerExchange exchange = new ServerExchange(request, target.get(), response, timed, resources);
         int requestLineBytes = request.getMethod().length() + rawTarget.length() + 12;
         if (requestLineBytes > lineBytes) {
             response.getHeaders().add(HttpHeader.CONNECTION, "close");
-            exchange.answerPage(414, "URI Too Long");
+            exchange.respondPage(414, "URI Too Long");
             return true;
         }
-        Optional<WebGuard.Refusal> refusal =
+        Optional<WebGuard.Rejection> rejection =
                 guard.check(request.getMethod(), target.get().authority(), request.getHeaders(), listener(request));
-        if (refusal.isPresent()) {
+        if (rejection.isPresent()) {
             // Use the error format that etcdctl displays.
-            exchange.answerMessage(refusal.get().status(), refusal.get().text());
+            exchange.respondMessage(rejection.get().status(), rejection.get().text());
             return true;
         }
         serve(exchange, api);
@@ -86,20 +86,20 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         boolean isOptions = exchange.method().equals("OPTIONS");
         String path = exchange.target().path();
         if (path.equals("*")) {
-            exchange.answerEmpty(isOptions ? 200 : 400);
+            exchange.respondEmpty(isOptions ? 200 : 400);
             return;
         }
-        if (api.isPresent() && !api.get().isForPages()) {
+        if (api.isPresent() && !api.get().allowsCors()) {
             api.get().handle(exchange);
             return;
         }
         addCorsHeaders(exchange);
         if (isOptions) {
-            exchange.answerEmpty(200);
+            exchange.respondEmpty(200);
         } else if (!exchange.target().cleanPath().equals(path)) {
             redirect(exchange);
         } else {
-            api.ifPresentOrElse(found -> found.handle(exchange), exchange::answerNotFound);
+            api.ifPresentOrElse(found -> found.handle(exchange), exchange::respondNotFound);
         }
     }
 
@@ -126,9 +126,9 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
         switch (exchange.method()) {
             case "GET", "HEAD" -> {
                 String page = "<a href=\"" + htmlEscaped(location) + "\">Moved Permanently</a>.\n\n";
-                exchange.answerText(301, ContentType.HTML, page);
+                exchange.respondText(301, ContentType.HTML, page);
             }
-            default -> exchange.answerEmpty(301);
+            default -> exchange.respondEmpty(301);
         }
     }
 

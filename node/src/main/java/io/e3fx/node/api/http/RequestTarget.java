@@ -81,7 +81,7 @@ public record RequestTarget(String authority, String path, String query, boolean
     }
 
     /** Returns the bytes of the path after a prefix such as {@code /v2/keys}. */
-    public byte[] bytesBehind(String prefix) {
+    public byte[] bytesAfter(String prefix) {
         return path.substring(prefix.length()).getBytes(ISO_8859_1);
     }
 

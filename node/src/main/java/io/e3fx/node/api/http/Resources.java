@@ -6,13 +6,13 @@ import java.util.concurrent.Executor;
  * The resources that all requests of a server share.
  *
  * @param pool runs long tasks
- * @param answers sends responses on behalf of threads that must not write to connections
+ * @param completions sends responses on behalf of threads that must not write to connections
  * @param events does the same for streaming responses, so that the two kinds do not delay each other
  * @param bodies the memory budget for request bodies
  * @param responses the memory budget for response buffers that clients have not read yet
  */
 record Resources(
-        Executor pool, SerialExecutor answers, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {
+        Executor pool, SerialExecutor completions, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {
 
     static Resources on(Executor pool, ApiLimits limits) {
         return new Resources(

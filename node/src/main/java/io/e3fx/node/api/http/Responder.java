@@ -11,5 +11,5 @@ public interface Responder<R> {
     void send(R message);
 
     /** Fails the call with the given status. */
-    void refuse(CallStatus status);
+    void reject(CallStatus status);
 }

@@ -40,14 +40,14 @@ public record Rpc<Q extends Message, R extends Message>(
     @FunctionalInterface
     public interface Unary<Q, R> {
         /** Handles the request and eventually completes {@code responder}. */
-        void answer(Call call, Q request, Responder<R> responder);
+        void handle(Call call, Q request, Responder<R> responder);
     }
 
     /** Handles a server-streaming call. Must not block. */
     @FunctionalInterface
     public interface ServerStreaming<Q, R> {
         /** Opens the response stream. */
-        AnswerStream<R> answer(Call call, Q request);
+        ResponseStream<R> handle(Call call, Q request);
     }
 
     public Rpc {
@@ -79,8 +79,8 @@ public record Rpc<Q extends Message, R extends Message>(
                 emptyRequest,
                 Kind.UNARY,
                 call -> new UnaryRequest<>(request -> {
-                    var reply = new UnaryAnswer<R>(call);
-                    function.answer(call, request, reply);
+                    var reply = new UnaryResponse<R>(call);
+                    function.handle(call, request, reply);
                     return reply;
                 }));
     }
@@ -97,7 +97,7 @@ public record Rpc<Q extends Message, R extends Message>(
                 gatewayPaths,
                 emptyRequest,
                 Kind.UNARY,
-                call -> new UnaryRequest<>(request -> function.answer(call, request)));
+                call -> new UnaryRequest<>(request -> function.handle(call, request)));
     }
 
     /** Creates a method with one request and a stream of responses. */
@@ -108,7 +108,7 @@ public record Rpc<Q extends Message, R extends Message>(
                 gatewayPaths,
                 emptyRequest,
                 Kind.SERVER_STREAMING,
-                call -> new UnaryRequest<>(request -> function.answer(call, request)));
+                call -> new UnaryRequest<>(request -> function.handle(call, request)));
     }
 
     /** Creates a method that streams both requests and responses. */

@@ -26,7 +26,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
     private static final Logger LOG = LoggerFactory.getLogger(ServerCall.class);
 
     /** Responses are batched up to this size, because HTTP overhead dominates the cost of a single response. */
-    private static final int MOST_BYTES = 32 << 10;
+    private static final int MAX_BATCH_BYTES = 32 << 10;
 
     /** The maximum buffer size of a call. Larger responses are encoded in pieces, as the client reads. */
     private static final int MAX_PIECE_BYTES = 64 << 10;
@@ -39,61 +39,61 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
             StatusCode.RESOURCE_EXHAUSTED,
             "grpc: trying to send message larger than max (" + Integer.MAX_VALUE + " bytes)");
 
-    private static final CallStatus TOO_LATE =
+    private static final CallStatus TIMED_OUT =
             new CallStatus(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
     private static final CallStatus FAILED = new CallStatus(StatusCode.INTERNAL, "internal error");
 
     private final Request request;
-    private final Callback whenOver;
+    private final Callback onComplete;
     private final CallWire<Q, R> wire;
     private final Rpc.Opener<Q, R> opener;
     private final Resources resources;
-    private final OpenCalls neighbours;
-    private volatile @Nullable Thread turn;
-    private volatile @Nullable CallStatus refusal;
+    private final OpenCalls openCalls;
+    private volatile @Nullable Thread processingThread;
+    private volatile @Nullable CallStatus rejection;
     private volatile boolean awaitsRequests;
-    private volatile boolean isQuiet;
+    private volatile boolean isWaiting;
     private volatile Scheduler.@Nullable Task deadline;
-    private final List<R> answers = new ArrayList<>();
-    private long answersBytes;
+    private final List<R> batch = new ArrayList<>();
+    private long batchBytes;
     private int reservedBytes;
-    private @Nullable BidiStream<Q, R> conversation;
-    private boolean heardAll;
+    private @Nullable BidiStream<Q, R> bidiStream;
+    private boolean isHalfClosed;
 
     /** The status to send after the pending responses. */
     private @Nullable CallStatus outcome;
 
-    private boolean looksForLeaving;
+    private boolean detectsDisconnect;
     private boolean ended;
 
     /**
      * Creates the call without starting it.
      *
-     * @param whenOver completed when the response has been sent or has failed
+     * @param onComplete completed when the response has been sent or has failed
      */
-    ServerCall(Request request, Callback whenOver, CallWire<Q, R> wire, Rpc.Opener<Q, R> opener, Resources resources) {
+    ServerCall(Request request, Callback onComplete, CallWire<Q, R> wire, Rpc.Opener<Q, R> opener, Resources resources) {
         this.request = request;
-        this.whenOver = whenOver;
+        this.onComplete = onComplete;
         this.wire = wire;
         this.opener = opener;
         this.resources = resources;
-        this.neighbours = OpenCalls.beside(request);
+        this.openCalls = OpenCalls.of(request);
     }
 
     /** Starts the call, which fails with DEADLINE_EXCEEDED after {@code timeout}. */
     void start(Optional<Duration> timeout) {
         // A call may wait indefinitely for its next message, but a stalled transfer times out.
-        request.addIdleTimeoutListener(_ -> !isQuiet);
+        request.addIdleTimeoutListener(_ -> !isWaiting);
         request.addFailureListener(this::abort);
-        neighbours.add(this);
+        openCalls.add(this);
         timeout.ifPresent(time -> deadline =
                 request.getComponents().getScheduler().schedule(this::expire, time.toMillis(), TimeUnit.MILLISECONDS));
         iterate();
     }
 
     private void expire() {
-        refusal = TOO_LATE;
-        resources.answers().execute(this::iterate);
+        rejection = TIMED_OUT;
+        resources.completions().execute(this::iterate);
     }
 
     @Override
@@ -113,12 +113,12 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
 
     @Override
     public void wakeUp() {
-        if (Thread.currentThread().equals(turn)) {
+        if (Thread.currentThread().equals(processingThread)) {
             iterate(); // reentrant: only requests another iteration
             return;
         }
         try {
-            resources.answers().execute(this::iterate);
+            resources.completions().execute(this::iterate);
         } catch (RejectedExecutionException e) {
             LOG.debug("call resumed after the server stopped", e);
         }
@@ -134,82 +134,82 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         if (ended) {
             return Action.SUCCEEDED;
         }
-        isQuiet = false;
+        isWaiting = false;
         releaseBuffer();
-        turn = Thread.currentThread();
+        processingThread = Thread.currentThread();
         try {
-            return takeTurn();
+            return advance();
         } catch (RuntimeException e) {
             LOG.error("call failed path={}", request.getHttpURI().getPath(), e);
             return end(FAILED);
         } finally {
-            turn = null;
+            processingThread = null;
         }
     }
 
-    private Action takeTurn() {
-        BidiStream<Q, R> open = conversation;
+    private Action advance() {
+        BidiStream<Q, R> open = bidiStream;
         if (open == null) {
             open = opener.open(this);
-            conversation = open;
+            bidiStream = open;
         }
-        boolean goesOn = outcome == null;
-        while (goesOn) {
-            outcome = refusal;
+        boolean hasMore = outcome == null;
+        while (hasMore) {
+            outcome = rejection;
             if (outcome != null) {
                 break;
             }
-            boolean heard = !heardAll && !awaitsRequests && open.takesRequests() && hear(open);
-            goesOn = switch (open.next()) {
-                case AnswerStream.Next.Answer(R message) -> {
-                    answers.add(message);
-                    answersBytes += LazyMessage.knownSize(message);
-                    yield answersBytes < MOST_BYTES && wire.takesBatches();
+            boolean hasReceived = !isHalfClosed && !awaitsRequests && open.acceptsRequests() && readRequest(open);
+            hasMore = switch (open.next()) {
+                case ResponseStream.Next.Response(R message) -> {
+                    batch.add(message);
+                    batchBytes += LazyMessage.knownSize(message);
+                    yield batchBytes < MAX_BATCH_BYTES && wire.supportsBatches();
                 }
-                case AnswerStream.Next.End(CallStatus status) -> {
+                case ResponseStream.Next.End(CallStatus status) -> {
                     outcome = status;
                     yield false;
                 }
-                case AnswerStream.Next.Nothing() -> heard;
+                case ResponseStream.Next.Nothing() -> hasReceived;
             };
         }
-        if (!answers.isEmpty()) {
+        if (!batch.isEmpty()) {
             send(open);
-            answers.clear();
-            answersBytes = 0;
+            batch.clear();
+            batchBytes = 0;
             return Action.SCHEDULED;
         }
-        CallStatus over = outcome;
-        if (over != null) {
-            return end(over);
+        CallStatus finalStatus = outcome;
+        if (finalStatus != null) {
+            return end(finalStatus);
         }
-        isQuiet = true;
-        if (heardAll && !looksForLeaving) {
-            looksForLeaving = true;
+        isWaiting = true;
+        if (isHalfClosed && !detectsDisconnect) {
+            detectsDisconnect = true;
             DisconnectNotice.of(request)
-                    .ifPresent(client -> client.whenPeerGoes(() -> abort(new EofException("the client disconnected"))));
+                    .ifPresent(client -> client.onDisconnect(() -> abort(new EofException("the client disconnected"))));
         }
         return Action.IDLE;
     }
 
     private void send(BidiStream<Q, R> open) {
-        int wantedBytes = (int) Math.min(answersBytes, MAX_PIECE_BYTES);
-        if (wantedBytes > MIN_PIECE_BYTES && resources.responses().take(wantedBytes)) {
+        int wantedBytes = (int) Math.min(batchBytes, MAX_PIECE_BYTES);
+        if (wantedBytes > MIN_PIECE_BYTES && resources.responses().tryReserve(wantedBytes)) {
             reservedBytes = wantedBytes;
         }
         int pieceBytes = Math.max(reservedBytes, MIN_PIECE_BYTES);
-        if (answersBytes <= pieceBytes) {
-            open.sending((int) answersBytes);
+        if (batchBytes <= pieceBytes) {
+            open.sending((int) batchBytes);
             CallStatus status = outcome;
             if (status == null) {
-                wire.write(answers, this);
+                wire.write(batch, this);
             } else {
-                noteEnd(status);
-                wire.writeAndEnd(answers, status, this);
+                markEnded(status);
+                wire.writeAndEnd(batch, status, this);
             }
             return;
         }
-        List<R> messages = List.copyOf(answers);
+        List<R> messages = List.copyOf(batch);
         resources.pool().execute(() -> sendInPieces(open, messages, pieceBytes));
     }
 
@@ -218,7 +218,7 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
         try {
             long bytes = messages.stream().mapToLong(Message::getSerializedSize).sum();
             if (bytes >= Integer.MAX_VALUE) {
-                refusal = TOO_LARGE;
+                rejection = TOO_LARGE;
                 succeeded();
                 return;
             }
@@ -234,25 +234,25 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
 
     private void releaseBuffer() {
         if (reservedBytes > 0) {
-            resources.responses().giveBack(reservedBytes);
+            resources.responses().release(reservedBytes);
             reservedBytes = 0;
         }
     }
 
     /** Delivers the next client input to the stream. Returns false if none is available. */
-    private boolean hear(BidiStream<Q, R> open) {
+    private boolean readRequest(BidiStream<Q, R> open) {
         switch (wire.read()) {
-            case CallWire.Heard.Message(Q message) -> open.receive(message);
-            case CallWire.Heard.End() -> {
-                heardAll = true;
+            case CallWire.Inbound.Message(Q message) -> open.receive(message);
+            case CallWire.Inbound.End() -> {
+                isHalfClosed = true;
                 open.receivedAll();
             }
-            case CallWire.Heard.Refused(CallStatus status) -> refusal = status;
-            case CallWire.Heard.Broken(Throwable cause) -> {
+            case CallWire.Inbound.Rejected(CallStatus status) -> rejection = status;
+            case CallWire.Inbound.Broken(Throwable cause) -> {
                 abort(cause);
                 return false;
             }
-            case CallWire.Heard.Nothing() -> {
+            case CallWire.Inbound.Nothing() -> {
                 awaitRequests();
                 return false;
             }
@@ -262,23 +262,23 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
 
     private void awaitRequests() {
         awaitsRequests = true;
-        request.demand(Invocable.from(InvocationType.NON_BLOCKING, this::requestsHaveCome));
+        request.demand(Invocable.from(InvocationType.NON_BLOCKING, this::onRequestsAvailable));
     }
 
-    private void requestsHaveCome() {
+    private void onRequestsAvailable() {
         awaitsRequests = false;
         iterate();
     }
 
     private Action end(CallStatus status) {
-        noteEnd(status);
+        markEnded(status);
         wire.end(status, this);
         return Action.SCHEDULED;
     }
 
-    private void noteEnd(CallStatus status) {
+    private void markEnded(CallStatus status) {
         ended = true;
-        BidiStream<Q, R> open = conversation;
+        BidiStream<Q, R> open = bidiStream;
         if (open != null) {
             open.endsWith(status);
         }
@@ -286,29 +286,29 @@ final class ServerCall<Q, R extends Message> extends IteratingCallback implement
 
     @Override
     protected void onCompleteSuccess() {
-        leave();
-        whenOver.succeeded();
+        cleanUp();
+        onComplete.succeeded();
     }
 
     @Override
     protected void onCompleteFailure(Throwable cause) {
-        leave();
-        whenOver.failed(cause);
+        cleanUp();
+        onComplete.failed(cause);
     }
 
-    private void leave() {
-        neighbours.remove(this);
+    private void cleanUp() {
+        openCalls.remove(this);
         releaseBuffer();
         Scheduler.Task waiting = deadline;
         if (waiting != null) {
             waiting.cancel();
         }
-        BidiStream<Q, R> open = conversation;
+        BidiStream<Q, R> open = bidiStream;
         if (open != null) {
             open.close();
         }
-        if (looksForLeaving) {
-            DisconnectNotice.of(request).ifPresent(DisconnectNotice::stopLooking);
+        if (detectsDisconnect) {
+            DisconnectNotice.of(request).ifPresent(DisconnectNotice::stopDetecting);
         }
         wire.release();
     }

@@ -21,7 +21,7 @@ public final class ServerExchange {
     private final Request request;
     private final RequestTarget target;
     private final Response response;
-    private final TimedAnswer callback;
+    private final TimedResponse callback;
     private final Resources resources;
 
     /**
@@ -33,7 +33,7 @@ public final class ServerExchange {
     public record Piece(ByteBuffer bytes, boolean isLast) {}
 
     ServerExchange(
-            Request request, RequestTarget target, Response response, TimedAnswer callback, Resources resources) {
+            Request request, RequestTarget target, Response response, TimedResponse callback, Resources resources) {
         this.request = request;
         this.target = target;
         this.response = response;
@@ -66,8 +66,8 @@ public final class ServerExchange {
     }
 
     /** Reads the body and runs the matching handler once it has been received or discarded. */
-    public void readBody(RequestBody.Bounds bounds, RequestBody.Answers answers) {
-        RequestBody.read(this, bounds, resources.bodies(), answers);
+    public void readBody(RequestBody.Bounds bounds, RequestBody.Handlers handlers) {
+        RequestBody.read(this, bounds, resources.bodies(), handlers);
     }
 
     /** Discards the body and then runs {@code rest}, so that a partially sent request has no effect. */
@@ -81,7 +81,7 @@ public final class ServerExchange {
      */
     public <T> void whenDone(CompletableFuture<T> future, Consumer<T> onResult, Consumer<Throwable> onFailure) {
         var _ = future.whenComplete((result, failure) -> resources
-                .answers()
+                .completions()
                 .execute(() -> attempt(() -> {
                     if (failure == null) {
                         onResult.accept(result);
@@ -106,58 +106,58 @@ public final class ServerExchange {
         headers().add(name, value);
     }
 
-    public void answer(int status, ContentType contentType, ByteBuffer body) {
+    public void respond(int status, ContentType contentType, ByteBuffer body) {
         response.setStatus(status);
         headers().add(contentType.field());
-        UnreadBody.passOver(request, response, () -> response.write(true, body, callback));
+        UnreadBody.drain(request, response, () -> response.write(true, body, callback));
     }
 
-    public void answerText(int status, ContentType contentType, String text) {
-        answer(status, contentType, ByteBuffer.wrap(text.getBytes(UTF_8)));
+    public void respondText(int status, ContentType contentType, String text) {
+        respond(status, contentType, ByteBuffer.wrap(text.getBytes(UTF_8)));
     }
 
-    public void answerEmpty(int status) {
+    public void respondEmpty(int status) {
         response.setStatus(status);
-        UnreadBody.passOver(request, response, () -> response.write(true, BufferUtil.EMPTY_BUFFER, callback));
+        UnreadBody.drain(request, response, () -> response.write(true, BufferUtil.EMPTY_BUFFER, callback));
     }
 
     /**
      * Responds with 200 and a large document. Each piece is produced on a pool thread after the previous one has been
      * written.
      */
-    public void answerLong(ContentType contentType, ByteBuffer first, Supplier<Piece> rest) {
+    public void respondLarge(ContentType contentType, ByteBuffer first, Supplier<Piece> rest) {
         headers().add(contentType.field());
-        LongAnswer answer = new LongAnswer(response, rest, resources.pool(), callback);
-        UnreadBody.passOver(request, response, () -> answer.start(first));
+        LongAnswer respond = new LongAnswer(response, rest, resources.pool(), callback);
+        UnreadBody.drain(request, response, () -> respond.start(first));
     }
 
     /**
      * Creates a streaming response without starting it, so the caller may still respond differently. Excludes the
      * request from latency metrics.
      */
-    public StreamingAnswer openAnswer() {
-        callback.leaveOut();
-        return new StreamingAnswer(this, resources.events());
+    public StreamingResponse streamingResponse() {
+        callback.exclude();
+        return new StreamingResponse(this, resources.events());
     }
 
     /** Responds with a JSON error message, without a final newline. */
-    public void answerMessage(int status, String message) {
-        answerJson(status, JsonObject.EMPTY.with("message", message));
+    public void respondMessage(int status, String message) {
+        respondJson(status, JsonObject.EMPTY.with("message", message));
     }
 
     /** Responds with a small document, without a final newline. */
-    public void answerJson(int status, JsonObject json) {
-        answerText(status, ContentType.JSON, json.toString());
+    public void respondJson(int status, JsonObject json) {
+        respondText(status, ContentType.JSON, json.toString());
     }
 
     /** Responds with a plain-text error page. */
-    public void answerPage(int status, String text) {
+    public void respondPage(int status, String text) {
         headers().add(Headers.NO_SNIFF);
-        answerText(status, ContentType.TEXT, text + "\n");
+        respondText(status, ContentType.TEXT, text + "\n");
     }
 
-    public void answerNotFound() {
-        answerPage(404, "404 page not found");
+    public void respondNotFound() {
+        respondPage(404, "404 page not found");
     }
 
     /**
@@ -165,9 +165,9 @@ public final class ServerExchange {
      *
      * @param allowed the allowed methods, comma-separated
      */
-    public void answerMethodNotAllowed(String allowed) {
+    public void respondMethodNotAllowed(String allowed) {
         headers().add(HttpHeader.ALLOW, allowed);
-        answerPage(405, "Method Not Allowed");
+        respondPage(405, "Method Not Allowed");
     }
 
     /** Dispatches to the endpoint if the request uses the given method; otherwise responds with 405. */
@@ -175,7 +175,7 @@ public final class ServerExchange {
         if (method().equals(method)) {
             endpoint.accept(this);
         } else {
-            answerMethodNotAllowed(method);
+            respondMethodNotAllowed(method);
         }
     }
 
@@ -207,7 +207,7 @@ public final class ServerExchange {
         return response;
     }
 
-    TimedAnswer callback() {
+    TimedResponse callback() {
         return callback;
     }
 

@@ -36,7 +36,7 @@ public enum StatusCode {
     }
 
     /** Returns the name used in Go, such as {@code PermissionDenied}. */
-    String inGo() {
+    String goName() {
         return switch (this) {
             case OK -> "OK";
             case CANCELLED -> "Canceled";

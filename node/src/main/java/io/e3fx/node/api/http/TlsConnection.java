@@ -35,12 +35,12 @@ final class TlsConnection extends SslConnection {
                 new DisconnectWatch(this, buffer -> super.fill(buffer), getExecutor());
 
         @Override
-        public void whenPeerGoes(Runnable action) {
+        public void onDisconnect(Runnable action) {
             disconnectWatch.begin(action);
         }
 
         @Override
-        public void stopLooking() {
+        public void stopDetecting() {
             disconnectWatch.end();
         }
 

@@ -8,19 +8,19 @@ import org.jspecify.annotations.Nullable;
  * effect.
  */
 final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
-    private final Function<Q, AnswerStream<R>> function;
+    private final Function<Q, ResponseStream<R>> function;
     private @Nullable Q request;
-    private @Nullable AnswerStream<R> answers;
-    private @Nullable CallStatus refusal;
+    private @Nullable ResponseStream<R> responses;
+    private @Nullable CallStatus rejection;
 
-    UnaryRequest(Function<Q, AnswerStream<R>> function) {
+    UnaryRequest(Function<Q, ResponseStream<R>> function) {
         this.function = function;
     }
 
     @Override
     public void receive(Q received) {
         if (request != null) {
-            refusal = new CallStatus(StatusCode.INTERNAL, "more than one request message for a unary method");
+            rejection = new CallStatus(StatusCode.INTERNAL, "more than one request message for a unary method");
         }
         request = received;
     }
@@ -29,25 +29,25 @@ final class UnaryRequest<Q, R> implements BidiStream<Q, R> {
     public void receivedAll() {
         Q only = request;
         if (only == null) {
-            refusal = new CallStatus(StatusCode.INTERNAL, "no request message for a unary method");
-        } else if (refusal == null) {
-            answers = function.apply(only);
+            rejection = new CallStatus(StatusCode.INTERNAL, "no request message for a unary method");
+        } else if (rejection == null) {
+            responses = function.apply(only);
         }
     }
 
     @Override
     public Next<R> next() {
-        CallStatus refused = refusal;
-        if (refused != null) {
-            return new Next.End<>(refused);
+        CallStatus rejected = rejection;
+        if (rejected != null) {
+            return new Next.End<>(rejected);
         }
-        AnswerStream<R> open = answers;
+        ResponseStream<R> open = responses;
         return open == null ? new Next.Nothing<>() : open.next();
     }
 
     @Override
     public void close() {
-        AnswerStream<R> open = answers;
+        ResponseStream<R> open = responses;
         if (open != null) {
             open.close();
         }

@@ -46,7 +46,7 @@ final class UnixConnector extends ClientConnector {
         deleteIfStale();
         ServerSocketChannel opened = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            channel = opened.bind(socket, WAITING_CONNECTIONS);
+            channel = opened.bind(socket, ACCEPT_BACKLOG);
         } catch (IOException e) {
             opened.close();
             throw e;

@@ -18,12 +18,12 @@ import org.eclipse.jetty.util.thread.Invocable;
  */
 final class UnreadBody implements Invocable.Task {
     /** The same drain limit as for an oversized form. A client that sends more may lose the response. */
-    private static final long MOST_BYTES = 64 << 20;
+    private static final long MAX_BYTES = 64 << 20;
 
     private final Request request;
     private final Runnable then;
     private final Consumer<Throwable> broken;
-    private long passedBytes;
+    private long drainedBytes;
 
     private UnreadBody(Request request, Runnable then, Consumer<Throwable> broken) {
         this.request = request;
@@ -35,7 +35,7 @@ final class UnreadBody implements Invocable.Task {
      * Drains the body, then runs {@code then}. Does not wait if the body was already read or the client expects 100
      * Continue. If the body is too long or unreadable, the connection is closed after the response.
      */
-    static void passOver(Request request, Response response, Runnable then) {
+    static void drain(Request request, Response response, Runnable then) {
         await(request, then, _ -> {
             response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
             then.run();
@@ -59,8 +59,8 @@ final class UnreadBody implements Invocable.Task {
 
     @Override
     public void run() {
-        boolean isWhole = false;
-        while (!isWhole && passedBytes <= MOST_BYTES) {
+        boolean isComplete = false;
+        while (!isComplete && drainedBytes <= MAX_BYTES) {
             Content.Chunk chunk = request.read();
             if (chunk == null) {
                 request.demand(this);
@@ -70,11 +70,11 @@ final class UnreadBody implements Invocable.Task {
                 broken.accept(chunk.getFailure());
                 return;
             }
-            isWhole = chunk.isLast();
-            passedBytes += chunk.remaining();
+            isComplete = chunk.isLast();
+            drainedBytes += chunk.remaining();
             chunk.release();
         }
-        if (isWhole) {
+        if (isComplete) {
             then.run();
         } else {
             broken.accept(new HttpException.RuntimeException(HttpStatus.PAYLOAD_TOO_LARGE_413));

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebGuard {
     /** The names by which containers reach their host. */
-    private static final Set<String> HOST_OF_CONTAINERS = Set.of("host.docker.internal", "host.containers.internal");
+    private static final Set<String> CONTAINER_HOST_NAMES = Set.of("host.docker.internal", "host.containers.internal");
 
     private final Set<String> namedOrigins;
     private final Set<String> hostWhitelist;
@@ -37,7 +37,7 @@ final class WebGuard {
      * @param status 403 or 421
      * @param text a human-readable reason
      */
-    record Refusal(int status, String text) {}
+    record Rejection(int status, String text) {}
 
     /** The kind of listener that received the request. */
     enum Listener {
@@ -62,7 +62,7 @@ final class WebGuard {
      *
      * @param authority the host and port in the request line; empty if it has none
      */
-    Optional<Refusal> check(String method, String authority, HttpFields headers, Listener listener) {
+    Optional<Rejection> check(String method, String authority, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
         // Browsers repeat the host of an absolute target in the Host header, so both need checking only with a
         // whitelist (case absolute-form).
@@ -116,7 +116,7 @@ final class WebGuard {
 
     private static boolean isThisMachine(String host) {
         String name = withoutFinalDot(host.toLowerCase(Locale.ROOT));
-        return name.endsWith(".localhost") || HOST_OF_CONTAINERS.contains(name);
+        return name.endsWith(".localhost") || CONTAINER_HOST_NAMES.contains(name);
     }
 
     private boolean isKnown(String host) {
@@ -150,15 +150,15 @@ final class WebGuard {
         return colon < 0 ? host : host.substring(0, colon);
     }
 
-    private static Refusal foreign() {
-        return new Refusal(
+    private static Rejection foreign() {
+        return new Rejection(
                 403,
                 "The request was rejected because it came from a web page of another origin. To"
                         + " allow that origin, start the member with --cors=ORIGIN");
     }
 
-    private static Refusal misdirected(String host) {
-        return new Refusal(
+    private static Rejection misdirected(String host) {
+        return new Rejection(
                 421,
                 ("The request was rejected because this member does not accept the host name %s. To"
                                 + " allow that name, start the member with --host-whitelist=NAME")

@@ -27,13 +27,13 @@ final class DebugVars {
         this.member = member;
     }
 
-    void answer(ServerExchange exchange) {
+    void respond(ServerExchange exchange) {
         List<String> arguments = member.self().commandLine().stream()
                 .map(argument -> USER_IN_URL.matcher(argument).replaceAll("://"))
                 .toList();
         String json = "{\n\"cmdline\": %s,\n\"memstats\": %s,\n\"raft.status\": %s\n}\n"
                 .formatted(JsonStyle.GO.write(arguments), memory(), raft());
-        exchange.answerText(200, ContentType.JSON_UTF8, json);
+        exchange.respondText(200, ContentType.JSON_UTF8, json);
     }
 
     private static JsonObject memory() {

@@ -32,7 +32,7 @@ final class HealthEndpoints {
             "/readyz/linearizable_read");
 
     /** The timeout for reaching a quorum, as in etcd. */
-    private static final Duration HEALTH_CHECK = Duration.ofSeconds(1);
+    private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(1);
 
     private final ServedMember member;
     private final Consensus consensus;
@@ -47,7 +47,7 @@ final class HealthEndpoints {
     /** The result of one check; {@code failure} is empty if it passed. */
     private record Check(String name, Optional<String> failure) {
         String line() {
-            return failure.map(why -> "[-]" + name + " failed: " + why).orElseGet(() -> "[+]" + name + " ok");
+            return failure.map(reasonText -> "[-]" + name + " failed: " + reasonText).orElseGet(() -> "[+]" + name + " ok");
         }
     }
 
@@ -60,24 +60,24 @@ final class HealthEndpoints {
         Optional<String> alarm = alarms(query).stream().findFirst();
         boolean isSerializable = query.has("serializable", "true");
         if (alarm.isPresent()) {
-            answerUnhealthy(exchange, "ALARM " + alarm.get());
+            respondUnhealthy(exchange, "ALARM " + alarm.get());
         } else if (!readiness.isReady()) {
-            answerUnhealthy(exchange, "NOT READY");
+            respondUnhealthy(exchange, "NOT READY");
         } else if (isSerializable) {
-            answerHealthy(exchange);
+            respondHealthy(exchange);
         } else if (consensus.leadership().leader().isEmpty()) {
-            answerUnhealthy(exchange, "RAFT NO LEADER");
+            respondUnhealthy(exchange, "RAFT NO LEADER");
         } else {
             exchange.whenDone(
                     quorum(),
-                    _ -> answerHealthy(exchange),
-                    _ -> answerUnhealthy(exchange, "RANGE ERROR:etcdserver: request timed out"));
+                    _ -> respondHealthy(exchange),
+                    _ -> respondUnhealthy(exchange, "RANGE ERROR:etcdserver: request timed out"));
         }
     }
 
     /** Handles the liveness probe, which needs no quorum. */
     void live(ServerExchange exchange) {
-        answer(exchange, withoutExcluded(exchange, List.of(ownRead())));
+        respond(exchange, withoutExcluded(exchange, List.of(serializableRead())));
     }
 
     /** Handles the readiness probe, which reports whether the member can serve clients. */
@@ -86,7 +86,7 @@ final class HealthEndpoints {
         checkQuorum(exchange, quorum -> {
             List<Check> all = new ArrayList<>(local);
             all.add(quorum);
-            answer(exchange, withoutExcluded(exchange, all));
+            respond(exchange, withoutExcluded(exchange, all));
         });
     }
 
@@ -97,9 +97,9 @@ final class HealthEndpoints {
                 .filter(check -> path.endsWith("/" + check.name()))
                 .toList();
         if (local.isEmpty()) {
-            checkQuorum(exchange, quorum -> answer(exchange, List.of(quorum)));
+            checkQuorum(exchange, quorum -> respond(exchange, List.of(quorum)));
         } else {
-            answer(exchange, local);
+            respond(exchange, local);
         }
     }
 
@@ -109,7 +109,7 @@ final class HealthEndpoints {
                 .findFirst()
                 .map(alarm -> "alarm activated: " + alarm);
         Optional<String> learner = member.isLearner() ? Optional.of("not supported for learner") : Optional.empty();
-        return List.of(new Check("data_corruption", corruption), new Check("non_learner", learner), ownRead());
+        return List.of(new Check("data_corruption", corruption), new Check("non_learner", learner), serializableRead());
     }
 
     private void checkQuorum(ServerExchange exchange, Consumer<Check> then) {
@@ -119,12 +119,12 @@ final class HealthEndpoints {
                 _ -> then.accept(new Check("linearizable_read", Optional.of("etcdserver: request timed out"))));
     }
 
-    private Check ownRead() {
+    private Check serializableRead() {
         return new Check("serializable_read", readiness.isReady() ? Optional.empty() : Optional.of("not ready"));
     }
 
     private CompletableFuture<Applied> quorum() {
-        return consensus.readBarrier().copy().orTimeout(HEALTH_CHECK.toMillis(), TimeUnit.MILLISECONDS);
+        return consensus.readBarrier().copy().orTimeout(QUORUM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private List<String> alarms(Query query) {
@@ -141,21 +141,21 @@ final class HealthEndpoints {
                 .toList();
     }
 
-    private static void answer(ServerExchange exchange, List<Check> asked) {
-        String lines = asked.stream().map(check -> check.line() + "\n").collect(joining());
-        if (asked.stream().anyMatch(check -> check.failure().isPresent())) {
-            exchange.answerPage(503, lines);
+    private static void respond(ServerExchange exchange, List<Check> results) {
+        String lines = results.stream().map(check -> check.line() + "\n").collect(joining());
+        if (results.stream().anyMatch(check -> check.failure().isPresent())) {
+            exchange.respondPage(503, lines);
         } else {
-            exchange.answerText(200, ContentType.TEXT, Query.of(exchange).has("verbose") ? lines + "ok\n" : "ok\n");
+            exchange.respondText(200, ContentType.TEXT, Query.of(exchange).has("verbose") ? lines + "ok\n" : "ok\n");
         }
     }
 
-    private static void answerHealthy(ServerExchange exchange) {
-        exchange.answerText(200, ContentType.TEXT, "{\"health\":\"true\",\"reason\":\"\"}");
+    private static void respondHealthy(ServerExchange exchange) {
+        exchange.respondText(200, ContentType.TEXT, "{\"health\":\"true\",\"reason\":\"\"}");
     }
 
-    private static void answerUnhealthy(ServerExchange exchange, String reason) {
-        exchange.answerPage(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
+    private static void respondUnhealthy(ServerExchange exchange, String reason) {
+        exchange.respondPage(503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
     }
 
     /** The raw query parameters; none of the supported ones needs unescaping. */

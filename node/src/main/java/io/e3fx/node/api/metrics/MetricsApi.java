@@ -61,12 +61,12 @@ public final class MetricsApi implements Api {
     @Override
     public void handle(ServerExchange exchange) {
         switch (exchange.target().path()) {
-            case "/version" -> exchange.only("GET", version::answer);
+            case "/version" -> exchange.only("GET", version::respond);
             case "/health" -> exchange.only("GET", health::health);
             case "/livez" -> exchange.only("GET", health::live);
             case "/readyz" -> exchange.only("GET", health::ready);
-            case "/metrics" -> exchange.only("GET", metrics::answer);
-            case "/debug/vars" -> exchange.only("GET", debugVars::answer);
+            case "/metrics" -> exchange.only("GET", metrics::respond);
+            case "/debug/vars" -> exchange.only("GET", debugVars::respond);
             default -> exchange.only("GET", health::single);
         }
     }

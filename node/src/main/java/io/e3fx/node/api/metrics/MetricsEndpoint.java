@@ -30,7 +30,7 @@ final class MetricsEndpoint {
         this.watchers = watchers;
     }
 
-    void answer(ServerExchange exchange) {
+    void respond(ServerExchange exchange) {
         exchange.onPool(() -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 15);
             try {
@@ -38,7 +38,7 @@ final class MetricsEndpoint {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            exchange.answer(200, ContentType.METRICS, ByteBuffer.wrap(bytes.toByteArray()));
+            exchange.respond(200, ContentType.METRICS, ByteBuffer.wrap(bytes.toByteArray()));
         });
     }
 
@@ -78,7 +78,7 @@ final class MetricsEndpoint {
         if (leadership.leader().isEmpty()) {
             return MemberStatus.Role.LEADERLESS;
         }
-        return leadership.role() == Leadership.Role.LEADER ? MemberStatus.Role.LEADER : MemberStatus.Role.LED;
+        return leadership.role() == Leadership.Role.LEADER ? MemberStatus.Role.LEADER : MemberStatus.Role.FOLLOWER;
     }
 
     private MemberStatus.Store store(Applied applied) {

@@ -13,9 +13,9 @@ final class VersionEndpoint {
         this.consensus = consensus;
     }
 
-    void answer(ServerExchange exchange) {
+    void respond(ServerExchange exchange) {
         String cluster = consensus.applied().state().etcdVersion().orElse("not_decided");
-        exchange.answerJson(
+        exchange.respondJson(
                 200,
                 JsonObject.EMPTY.with("etcdserver", ServedMember.ETCD_VERSION).with("etcdcluster", cluster));
     }

@@ -39,10 +39,10 @@ final class AccessControl {
     }
 
     /** The permission that a request requires. */
-    private sealed interface Demand {
-        record OfKey(AccessRequest access) implements Demand {}
+    private sealed interface Requirement {
+        record KeyAccess(AccessRequest access) implements Requirement {}
 
-        record OfRoot() implements Demand {}
+        record RootRole() implements Requirement {}
     }
 
     /** Returns whether auth is disabled. */
@@ -55,12 +55,12 @@ final class AccessControl {
      * 110.
      */
     void requireKey(ServerExchange exchange, AccessRequest access, Runnable granted) {
-        require(exchange, new Demand.OfKey(access), granted);
+        require(exchange, new Requirement.KeyAccess(access), granted);
     }
 
     /** Runs {@code granted} if the caller has the root role; otherwise responds with 401 and a message. */
     void requireRoot(ServerExchange exchange, Runnable granted) {
-        require(exchange, new Demand.OfRoot(), granted);
+        require(exchange, new Requirement.RootRole(), granted);
     }
 
     /** Like {@link #requireRoot}, but requires a v3 root user while only v3 has auth enabled. */
@@ -82,7 +82,7 @@ final class AccessControl {
         } else if (hasPassword && !isOpen()) {
             requireRoot(exchange, granted);
         } else {
-            deny(exchange, new Demand.OfRoot());
+            deny(exchange, new Requirement.RootRole());
         }
     }
 
@@ -93,17 +93,17 @@ final class AccessControl {
                     if (isRoot) {
                         granted.run();
                     } else {
-                        exchange.answerMessage(401, denial);
+                        exchange.respondMessage(401, denial);
                     }
                 },
-                failure -> answerFailure(exchange, failure));
+                failure -> respondFailure(exchange, failure));
     }
 
     private Auth auth() {
         return consensus.applied().state().v2().auth();
     }
 
-    private void require(ServerExchange exchange, Demand demand, Runnable granted) {
+    private void require(ServerExchange exchange, Requirement requirement, Runnable granted) {
         Auth auth = auth();
         if (!auth.isEnabled()) {
             granted.run();
@@ -114,19 +114,19 @@ final class AccessControl {
                 // A caller whose certificate matches no user is a guest.
                 boolean allowed = exchange.certifiedUser()
                         .flatMap(auth::user)
-                        .map(user -> allows(auth, user, demand))
-                        .orElseGet(() -> allowsGuest(auth, demand));
-                finish(exchange, demand, allowed, granted);
+                        .map(user -> allows(auth, user, requirement))
+                        .orElseGet(() -> allowsGuest(auth, requirement));
+                finish(exchange, requirement, allowed, granted);
             }
-            case BasicCredentials.Malformed() -> deny(exchange, demand);
+            case BasicCredentials.Malformed() -> deny(exchange, requirement);
             case BasicCredentials.Basic basic -> {
                 Optional<V2User> user = auth.user(basic.user());
                 if (user.isEmpty()) {
-                    deny(exchange, demand);
+                    deny(exchange, requirement);
                 } else if (passwords.isVerified(auth, user.get(), basic.password())) {
-                    finish(exchange, demand, allows(auth, user.get(), demand), granted);
+                    finish(exchange, requirement, allows(auth, user.get(), requirement), granted);
                 } else {
-                    check(exchange, demand, new Claim(auth, user.get(), basic.password()), granted);
+                    check(exchange, requirement, new Claim(auth, user.get(), basic.password()), granted);
                 }
             }
         }
@@ -136,57 +136,57 @@ final class AccessControl {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Claim(Auth auth, V2User user, byte[] password) {}
 
-    private void check(ServerExchange exchange, Demand demand, Claim claim, Runnable granted) {
+    private void check(ServerExchange exchange, Requirement requirement, Claim claim, Runnable granted) {
         exchange.whenDone(
                 passwords.check(claim.auth(), claim.user(), claim.password()),
-                right -> finish(exchange, demand, right && allowsStill(claim.user(), demand), granted),
-                failure -> answerFailure(exchange, failure));
+                isCorrect -> finish(exchange, requirement, isCorrect && stillAllows(claim.user(), requirement), granted),
+                failure -> respondFailure(exchange, failure));
     }
 
     /** Authorizes against the current state, which may have changed during the password check. */
-    private boolean allowsStill(V2User verified, Demand demand) {
+    private boolean stillAllows(V2User verified, Requirement requirement) {
         Auth auth = auth();
         return !auth.isEnabled()
                 || auth.user(verified.name())
                         .filter(user -> user.password().equals(verified.password()))
-                        .filter(user -> allows(auth, user, demand))
+                        .filter(user -> allows(auth, user, requirement))
                         .isPresent();
     }
 
-    private static boolean allows(Auth auth, V2User user, Demand demand) {
-        return switch (demand) {
-            case Demand.OfKey(AccessRequest access) -> auth.allows(user, access);
-            case Demand.OfRoot() -> user.hasRootRole();
+    private static boolean allows(Auth auth, V2User user, Requirement requirement) {
+        return switch (requirement) {
+            case Requirement.KeyAccess(AccessRequest access) -> auth.allows(user, access);
+            case Requirement.RootRole() -> user.hasRootRole();
         };
     }
 
-    private static boolean allowsGuest(Auth auth, Demand demand) {
-        return switch (demand) {
-            case Demand.OfKey(AccessRequest access) -> auth.allowsGuest(access);
-            case Demand.OfRoot() -> false;
+    private static boolean allowsGuest(Auth auth, Requirement requirement) {
+        return switch (requirement) {
+            case Requirement.KeyAccess(AccessRequest access) -> auth.allowsGuest(access);
+            case Requirement.RootRole() -> false;
         };
     }
 
-    private static void finish(ServerExchange exchange, Demand demand, boolean allowed, Runnable granted) {
+    private static void finish(ServerExchange exchange, Requirement requirement, boolean allowed, Runnable granted) {
         if (allowed) {
             granted.run();
         } else {
-            deny(exchange, demand);
+            deny(exchange, requirement);
         }
     }
 
-    private static void deny(ServerExchange exchange, Demand demand) {
+    private static void deny(ServerExchange exchange, Requirement requirement) {
         LOG.debug("not authorized: {} {}", exchange.method(), exchange.target().path());
-        switch (demand) {
-            case Demand.OfKey _ -> ErrorAnswer.send(exchange, UNAUTHORIZED);
-            case Demand.OfRoot _ -> exchange.answerMessage(401, INSUFFICIENT);
+        switch (requirement) {
+            case Requirement.KeyAccess _ -> ErrorResponse.send(exchange, UNAUTHORIZED);
+            case Requirement.RootRole _ -> exchange.respondMessage(401, INSUFFICIENT);
         }
     }
 
     /** Responds to a failure to check or hash a password. */
-    static void answerFailure(ServerExchange exchange, Throwable failure) {
+    static void respondFailure(ServerExchange exchange, Throwable failure) {
         if (failure instanceof RejectedExecutionException) {
-            exchange.answerMessage(503, BUSY);
+            exchange.respondMessage(503, BUSY);
         } else {
             exchange.fail(failure);
         }

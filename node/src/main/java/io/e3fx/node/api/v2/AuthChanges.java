@@ -4,7 +4,7 @@ import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.v2.AuthOutcome;
-import io.e3fx.node.v2.AuthRefusal;
+import io.e3fx.node.v2.AuthRejection;
 import io.e3fx.node.v2.V2AuthChange;
 import io.e3fx.node.v2.V2Role;
 import io.e3fx.node.v2.V2User;
@@ -29,39 +29,39 @@ final class AuthChanges {
                 new Command.ChangeAuth(change, context.clock().instant());
         exchange.whenDone(
                 context.consensus().propose(command),
-                committed -> answer(exchange, change, committed.outcome()),
-                failure -> ConsensusFailure.answerMessage(exchange, failure));
+                committed -> respond(exchange, change, committed.outcome()),
+                failure -> ConsensusFailure.respondMessage(exchange, failure));
     }
 
-    private static void answer(ServerExchange exchange, V2AuthChange change, AuthOutcome outcome) {
+    private static void respond(ServerExchange exchange, V2AuthChange change, AuthOutcome outcome) {
         switch (outcome) {
             case AuthOutcome.UserCreated(V2User user) -> {
                 // etcd reports only a user without roles as created (case auth-users).
                 boolean hasRoles = change instanceof V2AuthChange.PutUser put
                         && !put.roles().isEmpty();
-                answer(exchange, hasRoles ? 200 : 201, AuthJson.user(user));
+                respond(exchange, hasRoles ? 200 : 201, AuthJson.user(user));
             }
-            case AuthOutcome.UserUpdated(V2User user) -> answer(exchange, 200, AuthJson.user(user));
-            case AuthOutcome.RoleCreated(V2Role role) -> answer(exchange, 201, AuthJson.role(role));
-            case AuthOutcome.RoleUpdated(V2Role role) -> answer(exchange, 200, AuthJson.role(role));
+            case AuthOutcome.UserUpdated(V2User user) -> respond(exchange, 200, AuthJson.user(user));
+            case AuthOutcome.RoleCreated(V2Role role) -> respond(exchange, 201, AuthJson.role(role));
+            case AuthOutcome.RoleUpdated(V2Role role) -> respond(exchange, 200, AuthJson.role(role));
             case AuthOutcome.Done() -> {
-                exchange.answer(200, ContentType.JSON, NOTHING);
+                exchange.respond(200, ContentType.JSON, NOTHING);
             }
-            case AuthOutcome.Refused(AuthRefusal refusal) -> exchange.answerMessage(status(refusal), refusal.message());
+            case AuthOutcome.Rejected(AuthRejection rejection) -> exchange.respondMessage(status(rejection), rejection.message());
         }
     }
 
-    private static void answer(ServerExchange exchange, int status, JsonBytes body) {
-        exchange.answer(status, ContentType.JSON, body.toBuffer());
+    private static void respond(ServerExchange exchange, int status, JsonBytes body) {
+        exchange.respond(status, ContentType.JSON, body.toBuffer());
     }
 
-    private static int status(AuthRefusal refusal) {
-        return switch (refusal) {
-            case AuthRefusal.Invalid _ -> 400;
-            case AuthRefusal.Forbidden _ -> 403;
-            case AuthRefusal.Missing _ -> 404;
-            case AuthRefusal.Conflict _ -> 409;
-            case AuthRefusal.NoRoom _ -> 500;
+    private static int status(AuthRejection rejection) {
+        return switch (rejection) {
+            case AuthRejection.Invalid _ -> 400;
+            case AuthRejection.Forbidden _ -> 403;
+            case AuthRejection.Missing _ -> 404;
+            case AuthRejection.Conflict _ -> 409;
+            case AuthRejection.NoSpace _ -> 500;
         };
     }
 }

@@ -40,7 +40,7 @@ final class AuthEndpoint {
     void handle(ServerExchange exchange) {
         String path = exchange.target().path();
         if (path.equals(ENABLE)) {
-            handleSwitch(exchange);
+            handleEnable(exchange);
         } else if (path.startsWith(USERS)) {
             handle(exchange, users, path.substring(USERS.length()));
         } else {
@@ -54,36 +54,36 @@ final class AuthEndpoint {
         if (name.isEmpty()) {
             handleAll(exchange, collection);
         } else if (name.indexOf('/', 1) >= 0 || !Utf8.isValid(name)) {
-            exchange.answerMessage(400, "Invalid path");
+            exchange.respondMessage(400, "Invalid path");
         } else {
             byte[] raw = name.substring(1).getBytes(ISO_8859_1);
             handleOne(exchange, collection, new String(raw, UTF_8));
         }
     }
 
-    private void handleSwitch(ServerExchange exchange) {
+    private void handleEnable(ServerExchange exchange) {
         switch (exchange.method()) {
             case "GET" -> {
-                V2Headers.nameCluster(exchange, context.clusterId());
+                V2Headers.addClusterId(exchange, context.clusterId());
                 JsonBytes json = AuthJson.enabled(context.state().v2().auth());
-                exchange.answer(200, ContentType.JSON, json.toBuffer());
+                exchange.respond(200, ContentType.JSON, json.toBuffer());
             }
             case "PUT" -> asRootAfterBody(exchange, () -> changes.propose(exchange, new V2AuthChange.Enable()));
             case "DELETE" -> asRootAfterBody(exchange, () -> changes.propose(exchange, new V2AuthChange.Disable()));
-            default -> exchange.answerMethodNotAllowed("GET,PUT,DELETE");
+            default -> exchange.respondMethodNotAllowed("GET,PUT,DELETE");
         }
     }
 
     private void handleAll(ServerExchange exchange, AuthCollection collection) {
         if (!exchange.method().equals("GET")) {
-            exchange.answerMethodNotAllowed("GET");
+            exchange.respondMethodNotAllowed("GET");
             return;
         }
         asRoot(exchange, () -> {
             if (hasReadableQuery(exchange)) {
                 collection
                         .list(context.state().v2().auth())
-                        .answer(exchange, SMALL_LISTING, context.limits().chunkBytes());
+                        .respond(exchange, SMALL_LISTING, context.limits().chunkBytes());
             }
         });
     }
@@ -94,14 +94,14 @@ final class AuthEndpoint {
             case "PUT" ->
                 asRoot(exchange, () -> context.readJson(exchange, body -> collection.put(exchange, name, body)));
             case "DELETE" -> asRootAfterBody(exchange, () -> collection.delete(exchange, name));
-            default -> exchange.answerMethodNotAllowed("GET,PUT,DELETE");
+            default -> exchange.respondMethodNotAllowed("GET,PUT,DELETE");
         }
     }
 
     /** Runs {@code granted} if the caller is root. Changes require root even if only v3 has auth enabled. */
     private void asRoot(ServerExchange exchange, Runnable granted) {
         Runnable next = () -> {
-            V2Headers.nameCluster(exchange, context.clusterId());
+            V2Headers.addClusterId(exchange, context.clusterId());
             granted.run();
         };
         if (exchange.method().equals("GET")) {
@@ -124,7 +124,7 @@ final class AuthEndpoint {
             RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
             return true;
         } catch (RequestParameters.MalformedException _) {
-            exchange.answerMessage(500, "Internal Server Error");
+            exchange.respondMessage(500, "Internal Server Error");
             return false;
         }
     }

@@ -22,15 +22,15 @@ final class ConsensusFailure {
     private ConsensusFailure() {}
 
     /** Responds to a key request with error 300. */
-    static void answer(ServerExchange exchange, Throwable failure) {
+    static void respond(ServerExchange exchange, Throwable failure) {
         log(failure);
-        ErrorAnswer.send(exchange, TIMED_OUT);
+        ErrorResponse.send(exchange, TIMED_OUT);
     }
 
     /** Responds to a non-key request with a generic 500. */
-    static void answerMessage(ServerExchange exchange, Throwable failure) {
+    static void respondMessage(ServerExchange exchange, Throwable failure) {
         log(failure);
-        exchange.answerMessage(500, "Internal Server Error");
+        exchange.respondMessage(500, "Internal Server Error");
     }
 
     private static void log(Throwable failure) {

@@ -15,16 +15,16 @@ interface Document {
     /**
      * Responds with 200 and this document. A document larger than one chunk is rendered while it is sent.
      *
-     * @param room the initial buffer size in bytes
+     * @param initialCapacity the initial buffer size in bytes
      * @param chunkBytes the approximate number of bytes rendered at a time
      */
-    default void answer(ServerExchange exchange, int room, int chunkBytes) {
-        JsonBytes chunk = new JsonBytes(room);
+    default void respond(ServerExchange exchange, int initialCapacity, int chunkBytes) {
+        JsonBytes chunk = new JsonBytes(initialCapacity);
         if (writeTo(chunk, chunkBytes)) {
-            exchange.answer(200, ContentType.JSON, chunk.toBuffer());
+            exchange.respond(200, ContentType.JSON, chunk.toBuffer());
             return;
         }
-        exchange.answerLong(ContentType.JSON, chunk.toBuffer(), () -> {
+        exchange.respondLarge(ContentType.JSON, chunk.toBuffer(), () -> {
             chunk.truncate(0);
             boolean isLast = writeTo(chunk, chunkBytes);
             return new ServerExchange.Piece(chunk.toBuffer(), isLast);

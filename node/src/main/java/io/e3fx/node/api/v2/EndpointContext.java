@@ -16,16 +16,16 @@ record EndpointContext(Consensus consensus, AccessControl access, InstantSource 
     private static final StoreError TOO_LARGE =
             new StoreError(V2ErrorCode.INVALID_FORM, Bytes.of("http: POST too large"), 0);
     private static final String MANY_BODIES = "too many concurrent large requests: try again";
-    private static final StoreError NO_ROOM = new StoreError(V2ErrorCode.RAFT_INTERNAL, Bytes.of(MANY_BODIES), 0);
+    private static final StoreError NO_CAPACITY = new StoreError(V2ErrorCode.RAFT_INTERNAL, Bytes.of(MANY_BODIES), 0);
 
     /** Reads a form body and passes it to {@code consumer}. Responds with error 210 if it is too long. */
     void readForm(ServerExchange exchange, Consumer<byte[]> consumer) {
         exchange.readBody(
                 limits.form(),
-                new RequestBody.Answers(
+                new RequestBody.Handlers(
                         consumer,
-                        () -> ErrorAnswer.send(exchange, TOO_LARGE),
-                        () -> ErrorAnswer.send(exchange, NO_ROOM)));
+                        () -> ErrorResponse.send(exchange, TOO_LARGE),
+                        () -> ErrorResponse.send(exchange, NO_CAPACITY)));
     }
 
     /** Reads a JSON body and passes it to {@code consumer}. Responds with 413 if it is too long. */
@@ -33,10 +33,10 @@ record EndpointContext(Consensus consensus, AccessControl access, InstantSource 
         String tooLong = "the request body is longer than " + limits.json().bytes() + " bytes";
         exchange.readBody(
                 limits.json(),
-                new RequestBody.Answers(
+                new RequestBody.Handlers(
                         consumer,
-                        () -> exchange.answerMessage(413, tooLong),
-                        () -> exchange.answerMessage(503, MANY_BODIES)));
+                        () -> exchange.respondMessage(413, tooLong),
+                        () -> exchange.respondMessage(503, MANY_BODIES)));
     }
 
     /** Returns the state that this member has applied. */

@@ -21,12 +21,12 @@ import tools.jackson.core.json.JsonFactory;
  */
 final class GoJson {
     /** Go's nesting limit. All other sizes are bounded by the body size. */
-    private static final int DEPTH = 10_000;
+    private static final int MAX_DEPTH = 10_000;
 
     private static final TokenStreamFactory FACTORY = JsonFactory.builder()
             .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(DEPTH)
+                    .maxNestingDepth(MAX_DEPTH)
                     .maxNameLength(Integer.MAX_VALUE)
                     .maxStringLength(Integer.MAX_VALUE)
                     .maxNumberLength(Integer.MAX_VALUE)
@@ -95,19 +95,19 @@ final class GoJson {
     }
 
     /** Reads a string; ignores null. */
-    static Field text(Consumer<String> taker) {
+    static Field text(Consumer<String> consumer) {
         return parser -> {
             if (!isNull(parser)) {
-                taker.accept(readText(parser));
+                consumer.accept(readText(parser));
             }
         };
     }
 
     /** Reads a list of strings. A null list becomes an empty optional, and a null element an empty string. */
-    static Field texts(Consumer<Optional<List<String>>> taker) {
+    static Field texts(Consumer<Optional<List<String>>> consumer) {
         return parser -> {
             if (isNull(parser)) {
-                taker.accept(Optional.empty());
+                consumer.accept(Optional.empty());
                 return;
             }
             expect(parser, JsonToken.START_ARRAY);
@@ -115,7 +115,7 @@ final class GoJson {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 texts.add(isNull(parser) ? "" : readText(parser));
             }
-            taker.accept(Optional.of(texts));
+            consumer.accept(Optional.of(texts));
         };
     }
 
@@ -125,7 +125,7 @@ final class GoJson {
 
     private static String readText(JsonParser parser) throws MismatchException {
         expect(parser, JsonToken.VALUE_STRING);
-        return GoText.withoutHalves(parser.getString());
+        return GoText.replaceLoneSurrogates(parser.getString());
     }
 
     private static void expect(JsonParser parser, JsonToken token) throws MismatchException {

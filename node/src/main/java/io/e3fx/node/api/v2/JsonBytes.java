@@ -21,7 +21,7 @@ final class JsonBytes {
     private static final byte[] PARAGRAPH_SEPARATOR = "\\u2029".getBytes(ISO_8859_1);
 
     /** The maximum length of a UTF-8 sequence. */
-    private static final int LONGEST_CHARACTER = 4;
+    private static final int MAX_CHARACTER_BYTES = 4;
 
     /** True for the bytes that need no escaping. */
     private static final boolean[] PLAIN = new boolean[256];
@@ -55,21 +55,21 @@ final class JsonBytes {
 
     /** Appends ASCII without escaping. */
     JsonBytes raw(byte[] ascii) {
-        ensureRoom(ascii.length);
+        ensureCapacity(ascii.length);
         System.arraycopy(ascii, 0, bytes, length, ascii.length);
         length += ascii.length;
         return this;
     }
 
     JsonBytes raw(char ascii) {
-        ensureRoom(1);
+        ensureCapacity(1);
         bytes[length++] = (byte) ascii;
         return this;
     }
 
     /** Appends another buffer's content without escaping. */
     JsonBytes raw(JsonBytes other) {
-        ensureRoom(other.length);
+        ensureCapacity(other.length);
         System.arraycopy(other.bytes, 0, bytes, length, other.length);
         length += other.length;
         return this;
@@ -104,7 +104,7 @@ final class JsonBytes {
     /** Appends escaped text without quotes. */
     JsonBytes escaped(Bytes text) {
         int size = text.length();
-        ensureRoom(size);
+        ensureCapacity(size);
         text.copyTo(bytes, length);
         for (int i = 0; i < size; i++) {
             if (!PLAIN[bytes[length + i] & 0xff]) {
@@ -150,8 +150,8 @@ final class JsonBytes {
      * Appends the character at offset {@code at}, or U+FFFD for an invalid byte. Returns the number of bytes consumed.
      */
     private int multiByte(Bytes text, int at) {
-        int copied = Math.min(LONGEST_CHARACTER, text.length() - at);
-        ensureRoom(copied);
+        int copied = Math.min(MAX_CHARACTER_BYTES, text.length() - at);
+        ensureCapacity(copied);
         text.copyTo(at, bytes, length, copied);
         int size = Utf8.sequenceLength(bytes, length, length + copied);
         if (size == 0) {
@@ -169,7 +169,7 @@ final class JsonBytes {
         return size;
     }
 
-    private void ensureRoom(int more) {
+    private void ensureCapacity(int more) {
         if (more > bytes.length - length) {
             int wanted = Math.addExact(length, more);
             bytes = Arrays.copyOf(bytes, Math.max(wanted, (int) Math.min(2L * bytes.length, 1 << 30)));

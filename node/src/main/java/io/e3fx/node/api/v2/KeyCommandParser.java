@@ -50,7 +50,7 @@ final class KeyCommandParser {
         return parameters.isDir() ? new Content.Folder() : fileContent(parameters);
     }
 
-    private static Content.OfFile fileContent(KeyParameters parameters) {
+    private static Content.FileContent fileContent(KeyParameters parameters) {
         return parameters.isRefresh() ? new Content.Same() : new Content.Value(parameters.value());
     }
 

@@ -32,7 +32,7 @@ final class KeyListing implements Document {
     private final JsonBytes keyText = new JsonBytes(64);
 
     private final Deque<Open> open = new ArrayDeque<>();
-    private boolean begun;
+    private boolean started;
 
     /** A directory whose end is not yet written. */
     private static final class Open {
@@ -58,8 +58,8 @@ final class KeyListing implements Document {
 
     @Override
     public boolean writeTo(JsonBytes out, int enough) {
-        if (!begun) {
-            begun = true;
+        if (!started) {
+            started = true;
             for (Bytes name : top.names()) {
                 keyText.raw('/').escaped(name);
             }
@@ -95,12 +95,12 @@ final class KeyListing implements Document {
     }
 
     /** Writes a complete file node, or the start of a directory node. */
-    private void begin(JsonBytes out, TreeNode begun) {
+    private void begin(JsonBytes out, TreeNode started) {
         boolean isRoot = keyText.length() == 0;
         if (!isRoot) {
             out.raw(KEY).raw(keyText).raw('"');
         }
-        switch (begun) {
+        switch (started) {
             case TreeNode.File file -> {
                 out.raw(VALUE).text(file.value());
                 end(expiry(out, file), file);

@@ -36,18 +36,18 @@ final class KeysEndpoint {
     void handle(ServerExchange exchange) {
         switch (exchange.method()) {
             case "GET", "HEAD" -> {
-                nameCluster(exchange);
+                addClusterId(exchange);
                 handle(exchange, NO_BODY);
             }
             case "DELETE" -> {
-                nameCluster(exchange);
+                addClusterId(exchange);
                 exchange.afterBody(() -> handle(exchange, NO_BODY));
             }
             case "PUT", "POST" -> {
-                nameCluster(exchange);
+                addClusterId(exchange);
                 handleWithForm(exchange);
             }
-            default -> exchange.answerMethodNotAllowed(ALLOWED);
+            default -> exchange.respondMethodNotAllowed(ALLOWED);
         }
     }
 
@@ -62,7 +62,7 @@ final class KeysEndpoint {
                 exchange.afterBody(() -> handle(exchange, NO_BODY));
             }
         } catch (MalformedRequestException e) {
-            ErrorAnswer.send(exchange, e.error());
+            ErrorResponse.send(exchange, e.error());
         }
     }
 
@@ -71,7 +71,7 @@ final class KeysEndpoint {
         try {
             parameters = KeyParameters.parse(body, exchange.target().queryBytes(), exchange.method());
         } catch (MalformedRequestException e) {
-            ErrorAnswer.send(exchange, e.error());
+            ErrorResponse.send(exchange, e.error());
             return;
         }
         if (context.access().isOpen()) {
@@ -105,11 +105,11 @@ final class KeysEndpoint {
 
     /** The key that a path below {@code /v2/keys} names. */
     static KeyPath key(RequestTarget target) {
-        return KeyPath.parse(target.bytesBehind(PREFIX));
+        return KeyPath.parse(target.bytesAfter(PREFIX));
     }
 
-    private void nameCluster(ServerExchange exchange) {
-        V2Headers.nameCluster(exchange, context.clusterId());
+    private void addClusterId(ServerExchange exchange) {
+        V2Headers.addClusterId(exchange, context.clusterId());
     }
 
     private void get(ServerExchange exchange, KeyPath key, KeyParameters parameters) {
@@ -117,7 +117,7 @@ final class KeysEndpoint {
             exchange.whenDone(
                     context.consensus().readBarrier(),
                     applied -> read(exchange, key, parameters, applied),
-                    failure -> ConsensusFailure.answer(exchange, failure));
+                    failure -> ConsensusFailure.respond(exchange, failure));
         } else if (parameters.isWait()) {
             watches.start(exchange, key, parameters, context.consensus().applied());
         } else {
@@ -129,17 +129,17 @@ final class KeysEndpoint {
         switch (applied.state().v2().store().get(key)) {
             case Lookup.Missing(var error) -> {
                 reads.missed(depth(parameters));
-                ErrorAnswer.send(exchange, error);
+                ErrorResponse.send(exchange, error);
             }
             case Lookup.Found(TreeNode node) -> {
                 reads.found(depth(parameters));
-                V2Headers.nameState(exchange, applied.state().v2().store().etcdIndex(), applied);
+                V2Headers.addState(exchange, applied.state().v2().store().etcdIndex(), applied);
                 KeyListing listing = new KeyListing(
                         key, node, parameters.isRecursive(), context.clock().instant());
-                int room = node instanceof TreeNode.File file ? file.value().length() : SMALL_LISTING;
-                listing.answer(
+                int capacity = node instanceof TreeNode.File file ? file.value().length() : SMALL_LISTING;
+                listing.respond(
                         exchange,
-                        room + key.textLength() + 256,
+                        capacity + key.textLength() + 256,
                         context.limits().chunkBytes());
             }
         }
@@ -151,21 +151,21 @@ final class KeysEndpoint {
 
     private void write(ServerExchange exchange, KeyParameters parameters, KeyCommand command, Instant now) {
         exchange.whenDone(
-                context.consensus().propose(new Command.OfKey(command, now)),
-                committed -> answerWrite(exchange, parameters, committed),
-                failure -> ConsensusFailure.answer(exchange, failure));
+                context.consensus().propose(new Command.V2Write(command, now)),
+                committed -> respondToWrite(exchange, parameters, committed),
+                failure -> ConsensusFailure.respond(exchange, failure));
     }
 
-    private static void answerWrite(
+    private static void respondToWrite(
             ServerExchange exchange, KeyParameters parameters, Consensus.Committed<KeyOutcome> committed) {
         switch (committed.outcome()) {
-            case KeyOutcome.Refused(var error) -> ErrorAnswer.send(exchange, error);
+            case KeyOutcome.Rejected(var error) -> ErrorResponse.send(exchange, error);
             case KeyOutcome.Done(V2Event event) -> {
-                V2Headers.nameState(exchange, event.etcdIndex(), committed.applied());
+                V2Headers.addState(exchange, event.etcdIndex(), committed.applied());
                 JsonBytes json = parameters.isNoValueOnSuccess() && !event.isRemoval()
                         ? KeyJson.actionOnly(event.action())
                         : KeyJson.event(event);
-                exchange.answer(isCreation(event) ? 201 : 200, ContentType.JSON, json.toBuffer());
+                exchange.respond(isCreation(event) ? 201 : 200, ContentType.JSON, json.toBuffer());
             }
         }
     }

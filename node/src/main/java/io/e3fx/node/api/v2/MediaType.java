@@ -58,24 +58,24 @@ final class MediaType {
 
     private void checkParameters() throws MalformedRequestException {
         Set<String> seen = new HashSet<>();
-        skipBlanks();
+        skipWhitespace();
         while (at < text.length()) {
             if (text.substring(at).strip().equals(";")) {
                 return; // a trailing semicolon is ignored
             }
             boolean separated = skip(';');
-            skipBlanks();
+            skipWhitespace();
             String name = token().toLowerCase(Locale.ROOT);
-            skipBlanks();
+            skipWhitespace();
             if (!separated || name.isEmpty() || !skip('=')) {
                 throw malformed("mime: invalid media parameter");
             }
-            skipBlanks();
+            skipWhitespace();
             readValue();
             if (!seen.add(name)) {
                 throw malformed("mime: duplicate parameter name");
             }
-            skipBlanks();
+            skipWhitespace();
         }
     }
 
@@ -110,12 +110,12 @@ final class MediaType {
     }
 
     private boolean skip(char expected) {
-        boolean there = at < text.length() && text.charAt(at) == expected;
-        at += there ? 1 : 0;
-        return there;
+        boolean isPresent = at < text.length() && text.charAt(at) == expected;
+        at += isPresent ? 1 : 0;
+        return isPresent;
     }
 
-    private void skipBlanks() {
+    private void skipWhitespace() {
         while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
             at++;
         }

@@ -46,7 +46,7 @@ final class MembersEndpoint {
         switch (exchange.method()) {
             case "GET" -> {
                 Membership membership = context.state().membership();
-                V2Headers.nameCluster(exchange, membership.clusterId());
+                V2Headers.addClusterId(exchange, membership.clusterId());
                 get(exchange, membership);
             }
             case "POST" -> asRoot(exchange, () -> withPeerUrls(exchange, peerUrls -> add(exchange, peerUrls)));
@@ -57,7 +57,7 @@ final class MembersEndpoint {
                                 exchange, id -> withPeerUrls(exchange, peerUrls -> move(exchange, id, peerUrls))));
             case "DELETE" ->
                 asRoot(exchange, () -> withMember(exchange, id -> exchange.afterBody(() -> remove(exchange, id))));
-            default -> exchange.answerMethodNotAllowed(ALLOWED);
+            default -> exchange.respondMethodNotAllowed(ALLOWED);
         }
     }
 
@@ -70,15 +70,15 @@ final class MembersEndpoint {
                         .map(MemberUrl::text)
                         .sorted()
                         .collect(Collectors.joining(", "));
-                exchange.answerText(200, ContentType.TEXT, urls);
+                exchange.respondText(200, ContentType.TEXT, urls);
             }
-            default -> exchange.answerMethodNotAllowed("GET,HEAD");
+            default -> exchange.respondMethodNotAllowed("GET,HEAD");
         }
     }
 
     private void asRoot(ServerExchange exchange, Runnable granted) {
         Runnable next = () -> {
-            V2Headers.nameCluster(exchange, context.clusterId());
+            V2Headers.addClusterId(exchange, context.clusterId());
             granted.run();
         };
         if (hasAdminToken.test(exchange)) {
@@ -101,10 +101,10 @@ final class MembersEndpoint {
                 if (leader.isPresent()) {
                     respond(exchange, 200, json(leader.get()));
                 } else {
-                    exchange.answerMessage(503, "During election");
+                    exchange.respondMessage(503, "During election");
                 }
             }
-            default -> exchange.answerMessage(404, "Not found");
+            default -> exchange.respondMessage(404, "Not found");
         }
     }
 
@@ -121,45 +121,45 @@ final class MembersEndpoint {
         request(
                 exchange,
                 new Command.MoveMember(id, peerUrls, context.clock().instant()),
-                () -> exchange.answerEmpty(204));
+                () -> exchange.respondEmpty(204));
     }
 
     private void remove(ServerExchange exchange, MemberId id) {
-        request(exchange, new Command.RemoveMember(id, context.clock().instant()), () -> exchange.answerEmpty(204));
+        request(exchange, new Command.RemoveMember(id, context.clock().instant()), () -> exchange.respondEmpty(204));
     }
 
-    private void request(ServerExchange exchange, Command.OfMembers change, Runnable done) {
+    private void request(ServerExchange exchange, Command.MemberChange change, Runnable done) {
         exchange.whenDone(
                 changes.request(change),
-                refusal -> refusal.ifPresentOrElse(problem -> answerRefused(exchange, change, problem), done),
+                rejection -> rejection.ifPresentOrElse(problem -> respondRejected(exchange, change, problem), done),
                 failure -> {
                     LOG.warn("membership change failed: {}", failure.toString());
-                    exchange.answerMessage(500, SERVER_ERROR);
+                    exchange.respondMessage(500, SERVER_ERROR);
                 });
     }
 
-    private static void answerRefused(ServerExchange exchange, Command.OfMembers change, Membership.Problem problem) {
+    private static void respondRejected(ServerExchange exchange, Command.MemberChange change, Membership.Problem problem) {
         switch (problem) {
-            case ID_EXISTS -> exchange.answerMessage(409, "membership: ID exists");
-            case PEER_URL_EXISTS -> exchange.answerMessage(409, "membership: peerURL exists");
-            case ID_NOT_FOUND -> exchange.answerMessage(404, "No such member: " + change.member());
+            case ID_EXISTS -> exchange.respondMessage(409, "membership: ID exists");
+            case PEER_URL_EXISTS -> exchange.respondMessage(409, "membership: peerURL exists");
+            case ID_NOT_FOUND -> exchange.respondMessage(404, "No such member: " + change.member());
             case ID_REMOVED -> {
                 if (change instanceof Command.RemoveMember) {
-                    exchange.answerMessage(410, "Member permanently removed: " + change.member());
+                    exchange.respondMessage(410, "Member permanently removed: " + change.member());
                 } else {
-                    exchange.answerMessage(500, SERVER_ERROR);
+                    exchange.respondMessage(500, SERVER_ERROR);
                 }
             }
             case OTHER_DATA, LAST_MEMBER, TOO_MANY_LEARNERS, NOT_LEARNER, NO_LEARNER_IN_SYNC ->
-                exchange.answerMessage(500, SERVER_ERROR);
+                exchange.respondMessage(500, SERVER_ERROR);
         }
     }
 
     private static void withMember(ServerExchange exchange, Consumer<MemberId> next) {
-        String behind = exchange.target().path().substring(PREFIX.length());
-        String hex = behind.startsWith("/") ? behind.substring(1) : behind;
+        String suffix = exchange.target().path().substring(PREFIX.length());
+        String hex = suffix.startsWith("/") ? suffix.substring(1) : suffix;
         if (hex.isEmpty()) {
-            exchange.answerPage(405, "Method Not Allowed");
+            exchange.respondPage(405, "Method Not Allowed");
             return;
         }
         Optional<MemberId> id = MemberId.parse(hex);
@@ -167,7 +167,7 @@ final class MembersEndpoint {
             next.accept(id.get());
         } else {
             String text = new String(hex.getBytes(ISO_8859_1), UTF_8);
-            exchange.answerMessage(404, "No such member: " + text);
+            exchange.respondMessage(404, "No such member: " + text);
         }
     }
 
@@ -178,20 +178,20 @@ final class MembersEndpoint {
                 ? contentType
                 : contentType.substring(0, semicolon).toLowerCase(Locale.ROOT).strip();
         if (!type.equals("application/json")) {
-            exchange.answerMessage(415, "Bad Content-Type " + type + ", accept application/json");
+            exchange.respondMessage(415, "Bad Content-Type " + type + ", accept application/json");
             return;
         }
         context.readJson(exchange, body -> {
             try {
                 next.accept(PeerUrlsBody.read(body));
             } catch (PeerUrlsBody.MalformedException e) {
-                exchange.answerMessage(400, e.text());
+                exchange.respondMessage(400, e.text());
             }
         });
     }
 
     private static void respond(ServerExchange exchange, int status, JsonObject json) {
-        exchange.answerText(status, ContentType.JSON, json + "\n");
+        exchange.respondText(status, ContentType.JSON, json + "\n");
     }
 
     private static JsonObject json(ClusterMember member) {

@@ -19,7 +19,7 @@ final class Passwords {
     private final VerifiedPasswords verified;
 
     /** The checks in progress, so that concurrent requests with the same credentials share one check. */
-    private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> underWay = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ByteBuffer, CompletableFuture<Boolean>> inFlight = new ConcurrentHashMap<>();
 
     Passwords(V2Limits.Passwords limits, ThreadFactory threads) {
         bcrypt = new Bcrypt(limits.threads(), limits.waiting(), threads);
@@ -45,20 +45,20 @@ final class Passwords {
         byte[] tag = verified.tag(user.password(), password);
         ByteBuffer key = ByteBuffer.wrap(tag);
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        CompletableFuture<Boolean> other = underWay.putIfAbsent(key, result);
+        CompletableFuture<Boolean> other = inFlight.putIfAbsent(key, result);
         if (other != null) {
             return other;
         }
-        var _ = result.whenComplete((_, _) -> underWay.remove(key));
-        var _ = bcrypt.check(password, user.password().text()).whenComplete((right, failure) -> {
+        var _ = result.whenComplete((_, _) -> inFlight.remove(key));
+        var _ = bcrypt.check(password, user.password().text()).whenComplete((isCorrect, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
                 return;
             }
-            if (right) {
+            if (isCorrect) {
                 verified.add(auth, user, tag);
             }
-            result.complete(right);
+            result.complete(isCorrect);
         });
         return result;
     }

@@ -103,7 +103,7 @@ final class PeerUrlsBody {
 
     private void element(JsonToken value) {
         if (value == JsonToken.VALUE_STRING) {
-            urls.add(GoText.withoutHalves(json.getString()));
+            urls.add(GoText.replaceLoneSurrogates(json.getString()));
         } else if (value == JsonToken.VALUE_NULL) {
             urls.add("");
         } else {

@@ -26,15 +26,15 @@ final class RoleCollection implements AuthCollection {
     public void get(ServerExchange exchange, String name) {
         Optional<V2Role> role = context.state().v2().auth().role(name);
         if (role.isPresent()) {
-            exchange.answer(200, ContentType.JSON, AuthJson.role(role.get()).toBuffer());
+            exchange.respond(200, ContentType.JSON, AuthJson.role(role.get()).toBuffer());
         } else {
-            answerMissing(exchange, name);
+            respondMissing(exchange, name);
         }
     }
 
     /** Responds with 404. Also used when a user refers to a role that does not exist. */
-    static void answerMissing(ServerExchange exchange, String name) {
-        exchange.answerMessage(404, "auth: Role " + name + " does not exist.");
+    static void respondMissing(ServerExchange exchange, String name) {
+        exchange.respondMessage(404, "auth: Role " + name + " does not exist.");
     }
 
     @Override
@@ -43,15 +43,15 @@ final class RoleCollection implements AuthCollection {
         try {
             request = RoleRequest.read(body);
         } catch (GoJson.MismatchException _) {
-            exchange.answerMessage(400, AuthEndpoint.INVALID_JSON);
+            exchange.respondMessage(400, AuthEndpoint.INVALID_JSON);
             return;
         }
         if (!request.name().equals(name)) {
-            exchange.answerMessage(400, "Role JSON name does not match the name in the URL");
+            exchange.respondMessage(400, "Role JSON name does not match the name in the URL");
         } else if (!request.isUpdate()) {
             changes.propose(exchange, new V2AuthChange.CreateRole(name, request.permissions()));
         } else if (!request.permissions().isEmpty()) {
-            exchange.answerMessage(400, "Role JSON contains both permissions and grant/revoke");
+            exchange.respondMessage(400, "Role JSON contains both permissions and grant/revoke");
         } else {
             changes.propose(exchange, new V2AuthChange.UpdateRole(name, request.grant(), request.revoke()));
         }

@@ -53,7 +53,7 @@ final class StatsEndpoints {
                 .and(counts("compareAndDelete", writes, Action.COMPARE_AND_DELETE))
                 .with("expireCount", writes.succeeded(Action.EXPIRE))
                 .with("watchers", hub.watchers());
-        exchange.answerJson(200, json);
+        exchange.respondJson(200, json);
     }
 
     private static JsonObject counts(String name, WriteCounts writes, Action action) {
@@ -65,7 +65,7 @@ final class StatsEndpoints {
     /** The followers' latencies, on the leader only (case cluster-stats-leader). */
     void leader(ServerExchange exchange) {
         if (consensus.leadership().role() != Leadership.Role.LEADER) {
-            exchange.answerMessage(403, "not current leader");
+            exchange.respondMessage(403, "not current leader");
             return;
         }
         // Go writes a map in the order of its keys.
@@ -76,7 +76,7 @@ final class StatsEndpoints {
                 followers.put(id, json(stats.followers().of(id)));
             }
         }
-        exchange.answerJson(
+        exchange.respondJson(
                 200, JsonObject.EMPTY.with("leader", self.id().text()).with("followers", new JsonObject(followers)));
     }
 
@@ -109,7 +109,7 @@ final class StatsEndpoints {
                 .with("leaderInfo", leader)
                 .and(traffic("recv", reading.receivedAppends(), reading.receiving()))
                 .and(traffic("send", reading.sentAppends(), reading.sending()));
-        exchange.answerJson(200, json);
+        exchange.respondJson(200, json);
     }
 
     /** A rate of zero is omitted. */

@@ -29,15 +29,15 @@ final class UserCollection implements AuthCollection {
         Auth auth = context.state().v2().auth();
         Optional<V2User> user = auth.user(name);
         if (user.isEmpty()) {
-            exchange.answerMessage(404, "auth: User " + name + " does not exist.");
+            exchange.respondMessage(404, "auth: User " + name + " does not exist.");
         } else if (AuthEndpoint.hasReadableQuery(exchange)) {
             user.get().roles().texts().stream()
                     .filter(role -> auth.role(role).isEmpty())
                     .findFirst()
                     .ifPresentOrElse(
-                            missing -> RoleCollection.answerMissing(exchange, missing),
+                            missing -> RoleCollection.respondMissing(exchange, missing),
                             () -> AuthJson.userWithRoles(auth, user.get())
-                                    .answer(
+                                    .respond(
                                             exchange,
                                             AuthEndpoint.SMALL_LISTING,
                                             context.limits().chunkBytes()));
@@ -50,20 +50,20 @@ final class UserCollection implements AuthCollection {
         try {
             request = UserRequest.read(body);
         } catch (GoJson.MismatchException _) {
-            exchange.answerMessage(400, AuthEndpoint.INVALID_JSON);
+            exchange.respondMessage(400, AuthEndpoint.INVALID_JSON);
             return;
         }
         if (!request.name().equals(name)) {
-            exchange.answerMessage(400, "User JSON name does not match the name in the URL");
+            exchange.respondMessage(400, "User JSON name does not match the name in the URL");
         } else if (request.isUpdate() && !request.roles().isEmpty()) {
-            exchange.answerMessage(400, "User JSON contains both roles and grant/revoke");
+            exchange.respondMessage(400, "User JSON contains both roles and grant/revoke");
         } else if (request.password().isEmpty()) {
             changes.propose(exchange, change(request, Optional.empty()));
         } else {
             exchange.whenDone(
                     passwords.hash(request.password()),
                     hash -> changes.propose(exchange, change(request, Optional.of(hash))),
-                    failure -> AccessControl.answerFailure(exchange, failure));
+                    failure -> AccessControl.respondFailure(exchange, failure));
         }
     }
 

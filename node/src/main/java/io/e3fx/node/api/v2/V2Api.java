@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 public final class V2Api implements Api {
     private static final String PREFIX = "/v2/";
 
-    private final Offer offer;
+    private final Availability availability;
     private final Readiness readiness;
     private final AccessControl access;
     private final KeysEndpoint keys;
@@ -21,7 +21,7 @@ public final class V2Api implements Api {
     private final StatsEndpoints stats;
 
     /** The value of {@code --enable-v2}. */
-    public enum Offer {
+    public enum Availability {
         SERVED,
         OFF
     }
@@ -30,17 +30,17 @@ public final class V2Api implements Api {
      * Creates the v2 API of {@code member}.
      *
      * @param hub holds the watchers; must be notified of every state that the member applies
-     * @param offer whether the API is served; v2 users can administer the member either way
+     * @param availability whether the API is served; v2 users can administer the member either way
      * @param hasAdminToken tests whether a request has this member's admin token, which permits membership changes
      */
     public V2Api(
             ServedMember member,
             MembershipChanges changes,
             WatchHub hub,
-            Offer offer,
+            Availability availability,
             V2Limits limits,
             Predicate<ServerExchange> hasAdminToken) {
-        this.offer = offer;
+        this.availability = availability;
         readiness = member.readiness();
         Passwords passwords = new Passwords(limits.passwords(), member.passwordThreads());
         access = new AccessControl(member.consensus(), passwords);
@@ -75,8 +75,8 @@ public final class V2Api implements Api {
 
     @Override
     public void handle(ServerExchange exchange) {
-        switch (offer) {
-            case OFF -> exchange.answerNotFound();
+        switch (availability) {
+            case OFF -> exchange.respondNotFound();
             case SERVED -> {
                 if (readiness.isReady()) {
                     route(exchange);
@@ -84,7 +84,7 @@ public final class V2Api implements Api {
                     exchange.whenDone(
                             readiness.await(),
                             _ -> route(exchange),
-                            failure -> ConsensusFailure.answer(exchange, failure));
+                            failure -> ConsensusFailure.respond(exchange, failure));
                 }
             }
         }
@@ -104,7 +104,7 @@ public final class V2Api implements Api {
                 case "/v2/stats/self" -> exchange.only("GET", stats::self);
                 case "/v2/stats/store" -> exchange.only("GET", stats::store);
                 case "/v2/stats/leader" -> exchange.only("GET", stats::leader);
-                default -> exchange.answerNotFound();
+                default -> exchange.respondNotFound();
             }
         }
     }

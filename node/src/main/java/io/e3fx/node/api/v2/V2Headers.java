@@ -14,7 +14,7 @@ final class V2Headers {
     private V2Headers() {}
 
     /** Adds the cluster ID, which key and member responses carry. */
-    static void nameCluster(ServerExchange exchange, ClusterId clusterId) {
+    static void addClusterId(ServerExchange exchange, ClusterId clusterId) {
         exchange.addHeader(CLUSTER_ID, clusterId.text());
     }
 
@@ -22,14 +22,14 @@ final class V2Headers {
      * Adds the indexes and term of a successful key response. {@code etcdIndex} is passed separately because it differs
      * between the writes of a batch.
      */
-    static void nameState(ServerExchange exchange, long etcdIndex, Applied applied) {
-        nameIndex(exchange, etcdIndex);
+    static void addState(ServerExchange exchange, long etcdIndex, Applied applied) {
+        addEtcdIndex(exchange, etcdIndex);
         exchange.addHeader(RAFT_INDEX, applied.raftIndex());
         exchange.addHeader(RAFT_TERM, applied.raftTerm());
     }
 
     /** Adds the etcd index, the only state header of an error response. */
-    static void nameIndex(ServerExchange exchange, long etcdIndex) {
+    static void addEtcdIndex(ServerExchange exchange, long etcdIndex) {
         exchange.addHeader(ETCD_INDEX, etcdIndex);
     }
 }

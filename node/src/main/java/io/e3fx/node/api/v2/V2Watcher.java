@@ -40,7 +40,7 @@ final class V2Watcher {
     /** The result of polling a watcher. */
     sealed interface Next {
         /** An event, now removed from the queue. */
-        record Told(V2Event event) implements Next {}
+        record Event(V2Event event) implements Next {}
 
         /** No event yet; the watcher is woken when one arrives. */
         record Nothing() implements Next {}
@@ -53,7 +53,7 @@ final class V2Watcher {
     synchronized Next next() {
         V2Event event = events == null ? null : events.poll();
         if (event != null) {
-            return new Next.Told(event);
+            return new Next.Event(event);
         }
         return ended ? new Next.Ended() : new Next.Nothing();
     }
@@ -87,11 +87,11 @@ final class V2Watcher {
         if (events == null) {
             events = new ArrayDeque<>(span == Span.ONCE ? 1 : 4);
         }
-        boolean hasRoom = events.size() < capacity;
-        if (hasRoom) {
+        boolean hasCapacity = events.size() < capacity;
+        if (hasCapacity) {
             events.add(event);
         }
-        ended = !hasRoom || span == Span.ONCE;
+        ended = !hasCapacity || span == Span.ONCE;
         return ended;
     }
 

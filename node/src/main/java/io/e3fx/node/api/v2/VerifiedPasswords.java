@@ -32,7 +32,7 @@ final class VerifiedPasswords {
      */
     private Auth auth = Auth.UNTOUCHED;
 
-    VerifiedPasswords(int most, SecureRandom random) {
+    VerifiedPasswords(int maxUsers, SecureRandom random) {
         byte[] keyBytes = new byte[KEY_BYTES];
         random.nextBytes(keyBytes);
         key = new SecretKeySpec(keyBytes, ALGORITHM);
@@ -41,7 +41,7 @@ final class VerifiedPasswords {
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, byte[]> eldest) {
-                return size() > most;
+                return size() > maxUsers;
             }
         };
     }
@@ -71,8 +71,8 @@ final class VerifiedPasswords {
 
     /** Caches the tag, unless the auth state has changed since the check began. */
     @SuppressWarnings("ReferenceEquality")
-    synchronized void add(Auth then, V2User user, byte[] tag) {
-        if (auth == then) {
+    synchronized void add(Auth checkedAuth, V2User user, byte[] tag) {
+        if (auth == checkedAuth) {
             tags.put(user.name(), tag);
         }
     }

@@ -90,34 +90,34 @@ public final class WatchHub implements StateListener {
 
     @Override
     public void changed(Applied applied, Changes changes) {
-        Set<V2Watcher> told = new LinkedHashSet<>();
+        Set<V2Watcher> notified = new LinkedHashSet<>();
         synchronized (lock) {
             for (KeyChange.Applied change : changes.v2()) {
-                tell(change, told);
+                dispatch(change, notified);
             }
             history = applied.state().v2().store().history();
         }
-        told.forEach(V2Watcher::wake);
+        notified.forEach(V2Watcher::wake);
     }
 
-    private void tell(KeyChange.Applied change, Set<V2Watcher> told) {
+    private void dispatch(KeyChange.Applied change, Set<V2Watcher> notified) {
         if (count == 0) {
             return;
         }
         V2Event event = change.event();
-        List<V2Watcher> gone = new ArrayList<>();
-        tree.forEachTold(change, watcher -> {
+        List<V2Watcher> finished = new ArrayList<>();
+        tree.forEachAffected(change, watcher -> {
             if (watcher.wantsFrom(event.etcdIndex())) {
                 // A watcher is slow only if its queue was full before this log entry, because it cannot read while the
                 // entry is applied.
-                boolean isFirst = told.add(watcher);
+                boolean isFirst = notified.add(watcher);
                 int capacity = isFirst ? limits.queuedEvents() : limits.burstEvents();
                 if (watcher.offer(event, capacity)) {
-                    gone.add(watcher);
+                    finished.add(watcher);
                 }
             }
         });
-        gone.forEach(this::remove);
+        finished.forEach(this::remove);
     }
 
     @Override

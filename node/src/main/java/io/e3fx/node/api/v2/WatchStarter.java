@@ -2,7 +2,7 @@ package io.e3fx.node.api.v2;
 
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.ServerExchange;
-import io.e3fx.node.api.http.StreamingAnswer;
+import io.e3fx.node.api.http.StreamingResponse;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.stats.Metrics;
 import io.e3fx.node.v2.KeyPath;
@@ -25,25 +25,25 @@ final class WatchStarter {
         metrics.watchRequested();
         WatchScope.Depth depth = parameters.isRecursive() ? WatchScope.Depth.RECURSIVE : WatchScope.Depth.NODE;
         V2Watcher.Span span = parameters.isStream() ? V2Watcher.Span.STREAM : V2Watcher.Span.ONCE;
-        StreamingAnswer answer = exchange.openAnswer();
+        StreamingResponse response = exchange.streamingResponse();
         WatchRegistration registration =
-                hub.register(new WatchScope(key, depth), parameters.waitIndex(), span, answer::wakeUp);
+                hub.register(new WatchScope(key, depth), parameters.waitIndex(), span, response::wakeUp);
         switch (registration) {
-            case WatchRegistration.Outdated(var error) -> ErrorAnswer.send(exchange, error);
-            case WatchRegistration.Full() -> exchange.answerPage(503, "too many watchers");
+            case WatchRegistration.Outdated(var error) -> ErrorResponse.send(exchange, error);
+            case WatchRegistration.Full() -> exchange.respondPage(503, "too many watchers");
             case WatchRegistration.Found(var event, long etcdIndex)
             when span == V2Watcher.Span.ONCE -> {
-                V2Headers.nameState(exchange, etcdIndex, applied);
-                exchange.answer(200, ContentType.JSON, KeyJson.event(event).toBuffer());
+                V2Headers.addState(exchange, etcdIndex, applied);
+                exchange.respond(200, ContentType.JSON, KeyJson.event(event).toBuffer());
             }
             // As in etcd, the stream receives no further events (case watch-stream-past).
             case WatchRegistration.Found(var event, long etcdIndex) -> {
-                V2Headers.nameState(exchange, etcdIndex, applied);
-                answer.begin(ContentType.JSON, new WatchAnswer.OnlyEvent(event));
+                V2Headers.addState(exchange, etcdIndex, applied);
+                response.begin(ContentType.JSON, new WatchBody.OnlyEvent(event));
             }
             case WatchRegistration.Waiting(V2Watcher watcher, long etcdIndex) -> {
-                V2Headers.nameState(exchange, etcdIndex, applied);
-                answer.begin(ContentType.JSON, new WatchAnswer.Events(watcher));
+                V2Headers.addState(exchange, etcdIndex, applied);
+                response.begin(ContentType.JSON, new WatchBody.Events(watcher));
             }
         }
     }

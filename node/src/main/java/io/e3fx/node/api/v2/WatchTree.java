@@ -78,22 +78,22 @@ final class WatchTree {
     }
 
     /** Calls {@code action} for each watcher affected by the change. The action must not modify this tree. */
-    void forEachTold(KeyChange.Applied applied, Consumer<V2Watcher> action) {
+    void forEachAffected(KeyChange.Applied applied, Consumer<V2Watcher> action) {
         V2Event event = applied.event();
         if (event.visibility() == V2Event.Visibility.REFRESH) {
             return;
         }
         KeyPath changed = event.node().key();
-        int firstDepthThatSees = 0;
+        int minVisibleDepth = 0;
         for (int i = 0; i < changed.depth(); i++) {
             // A hidden key is visible only to watchers at or below the hidden segment.
             if (KeyPath.isHidden(changed.names().get(i))) {
-                firstDepthThatSees = i + 1;
+                minVisibleDepth = i + 1;
             }
         }
         Branch branch = root;
         for (int depth = 0; depth < changed.depth(); depth++) {
-            if (depth >= firstDepthThatSees) {
+            if (depth >= minVisibleDepth) {
                 branch.watches.stream().filter(V2Watcher::isRecursive).forEach(action);
             }
             branch = branch.below.get(changed.names().get(depth));
@@ -105,18 +105,18 @@ final class WatchTree {
         if (event.isRemoval()) {
             // As in etcd, a streaming watch on the removed key receives the event twice (case watch-stream).
             branch.watches.forEach(action);
-            forEachTakenAway(branch, applied, action);
+            forEachRemoved(branch, applied, action);
         }
     }
 
     /** Visits the watchers of keys, including hidden ones, that existed below a removed directory. */
-    private static void forEachTakenAway(Branch top, KeyChange.Applied applied, Consumer<V2Watcher> action) {
+    private static void forEachRemoved(Branch top, KeyChange.Applied applied, Consumer<V2Watcher> action) {
         Deque<Branch> open = new ArrayDeque<>(top.below.values());
         while (!open.isEmpty()) {
             Branch branch = open.pop();
             branch.below.values().forEach(open::push);
             for (V2Watcher watcher : branch.watches) {
-                if (!applied.tookAway(watcher.key())) {
+                if (!applied.removedDescendant(watcher.key())) {
                     break; // all watchers of a branch have the same key
                 }
                 action.accept(watcher);

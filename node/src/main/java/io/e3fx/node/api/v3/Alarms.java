@@ -35,10 +35,10 @@ final class Alarms {
                 MaintenanceService.SERVICE + "Alarm",
                 List.of("maintenance/alarm"),
                 AlarmRequest.getDefaultInstance(),
-                this::answer);
+                this::handle);
     }
 
-    private void answer(Call call, AlarmRequest request, Responder<AlarmResponse> responder) {
+    private void handle(Call call, AlarmRequest request, Responder<AlarmResponse> responder) {
         Optional<Alarm.Kind> kind = switch (request.getAlarm()) {
             case NOSPACE -> Optional.of(Alarm.Kind.NOSPACE);
             case CORRUPT -> Optional.of(Alarm.Kind.CORRUPT);
@@ -76,7 +76,7 @@ final class Alarms {
         context.propose(call, request, responder, (changed, header) -> message(changed.alarms(), header));
     }
 
-    private void list(Call call, Responder<AlarmResponse> responder, Predicate<Alarm> isAsked) {
+    private void list(Call call, Responder<AlarmResponse> responder, Predicate<Alarm> isRequested) {
         context.read(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
@@ -84,7 +84,7 @@ final class Alarms {
                 responder,
                 applied -> responder.send(message(
                         applied.state().v3().spaceQuota().alarms().stream()
-                                .filter(isAsked)
+                                .filter(isRequested)
                                 .toList(),
                         context.header(applied, applied.state().v3().revision()))));
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Converts permissions to and from protobuf messages. */
 final class AuthMessages {
     /** The permission that etcd reports for the root role. */
-    private static final V3Permission OF_ROOT = new V3Permission(V3Permission.Type.READWRITE, KeyRange.ALL);
+    private static final V3Permission ROOT_PERMISSION = new V3Permission(V3Permission.Type.READWRITE, KeyRange.ALL);
 
     private AuthMessages() {}
 
@@ -30,7 +30,7 @@ final class AuthMessages {
 
     static List<io.e3fx.messages.Permission> permissions(V3Role role) {
         return role.name().equals(V3Role.ROOT)
-                ? List.of(message(OF_ROOT))
+                ? List.of(message(ROOT_PERMISSION))
                 : role.permissions().entrySet().stream()
                         .map(each -> message(new V3Permission(each.getValue(), each.getKey())))
                         .toList();

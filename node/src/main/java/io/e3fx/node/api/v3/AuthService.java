@@ -39,7 +39,7 @@ import io.e3fx.node.api.http.Rpc;
 import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3AuthChange;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -59,12 +59,12 @@ final class AuthService {
     }
 
     List<Rpc<?, ?>> methods() {
-        return Stream.of(ofTheSwitch(), ofUsers(), ofRoles())
+        return Stream.of(authMethods(), userMethods(), roleMethods())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private List<Rpc<?, ?>> ofTheSwitch() {
+    private List<Rpc<?, ?>> authMethods() {
         return List.of(
                 change(
                         "AuthEnable",
@@ -90,7 +90,7 @@ final class AuthService {
                         passwords::authenticate));
     }
 
-    private List<Rpc<?, ?>> ofUsers() {
+    private List<Rpc<?, ?>> userMethods() {
         return List.of(
                 method("UserAdd", "user/add", AuthUserAddRequest.getDefaultInstance(), passwords::addUser),
                 method("UserGet", "user/get", AuthUserGetRequest.getDefaultInstance(), this::getUser),
@@ -126,7 +126,7 @@ final class AuthService {
                                 .build()));
     }
 
-    private List<Rpc<?, ?>> ofRoles() {
+    private List<Rpc<?, ?>> roleMethods() {
         return List.of(
                 change(
                         "RoleAdd",
@@ -172,12 +172,12 @@ final class AuthService {
             String gatewayName,
             Q emptyRequest,
             Function<Q, V3AuthChange> command,
-            Function<ResponseHeader, R> answer) {
+            Function<ResponseHeader, R> respond) {
         return method(
                 name,
                 gatewayName,
                 emptyRequest,
-                (call, request, responder) -> context.change(call, command.apply(request), responder, answer));
+                (call, request, responder) -> context.change(call, command.apply(request), responder, respond));
     }
 
     private void status(Call call, AuthStatusRequest request, Responder<AuthStatusResponse> responder) {
@@ -195,15 +195,15 @@ final class AuthService {
     private void getUser(Call call, AuthUserGetRequest request, Responder<AuthUserGetResponse> responder) {
         read(
                 call,
-                new RequiredPermission.Oneself(request.getName()),
+                new RequiredPermission.SameUser(request.getName()),
                 responder,
-                (auth, header) -> answer(
+                (auth, header) -> respond(
                         auth.user(request.getName())
                                 .map(user -> AuthUserGetResponse.newBuilder()
                                         .setHeader(header)
                                         .addAllRoles(user.roles())
                                         .build()),
-                        V3Refusal.USER_NOT_FOUND,
+                        V3Rejection.USER_NOT_FOUND,
                         responder));
     }
 
@@ -223,13 +223,13 @@ final class AuthService {
                 call,
                 new RequiredPermission.HasRole(request.getRole()),
                 responder,
-                (auth, header) -> answer(
+                (auth, header) -> respond(
                         auth.role(request.getRole())
                                 .map(role -> AuthRoleGetResponse.newBuilder()
                                         .setHeader(header)
                                         .addAllPerm(AuthMessages.permissions(role))
                                         .build()),
-                        V3Refusal.ROLE_NOT_FOUND,
+                        V3Rejection.ROLE_NOT_FOUND,
                         responder));
     }
 
@@ -244,8 +244,8 @@ final class AuthService {
                         .build()));
     }
 
-    private static <M> void answer(Optional<M> found, V3Refusal otherwise, Responder<M> responder) {
-        found.ifPresentOrElse(responder::send, () -> responder.refuse(Statuses.of(otherwise)));
+    private static <M> void respond(Optional<M> found, V3Rejection otherwise, Responder<M> responder) {
+        found.ifPresentOrElse(responder::send, () -> responder.reject(Statuses.of(otherwise)));
     }
 
     private void read(
@@ -274,6 +274,6 @@ final class AuthService {
                                 header -> AuthRoleGrantPermissionResponse.newBuilder()
                                         .setHeader(header)
                                         .build()),
-                        () -> responder.refuse(Statuses.of(V3Refusal.PERMISSION_NOT_GIVEN)));
+                        () -> responder.reject(Statuses.of(V3Rejection.PERMISSION_NOT_GIVEN)));
     }
 }

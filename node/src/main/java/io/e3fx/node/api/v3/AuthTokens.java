@@ -19,7 +19,7 @@ import java.util.Optional;
 final class AuthTokens {
 
     /** Beyond this number, the least recently used token is evicted. */
-    private static final int MOST = 10_000;
+    private static final int MAX_TOKENS = 10_000;
 
     /** The logins, keyed by the part of the token before the dot, least recently used first; guarded by this. */
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true) {
@@ -27,7 +27,7 @@ final class AuthTokens {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Login> eldest) {
-            return size() > MOST;
+            return size() > MAX_TOKENS;
         }
     };
 
@@ -40,8 +40,8 @@ final class AuthTokens {
     }
 
     /** Adds the logins applied up to {@code newRaftIndex}. */
-    void add(Iterable<Login> news, long newRaftIndex) {
-        for (Login login : news) {
+    void add(Iterable<Login> newLogins, long newRaftIndex) {
+        for (Login login : newLogins) {
             synchronized (this) {
                 logins.put(login.command().token(), login);
             }

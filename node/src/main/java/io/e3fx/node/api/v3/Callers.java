@@ -15,14 +15,14 @@ record Callers(AuthTokens tokens, InstantSource clock, AuthSettings settings) {
     /** The caller; empty when the token is invalid. */
     Optional<Caller> caller(Call call, AuthStore auth) {
         if (!auth.isEnabled()) {
-            return Optional.of(new Caller.Nobody());
+            return Optional.of(new Caller.Anonymous());
         }
         Optional<String> token = token(call);
         return token.isPresent()
                 ? holder(token.get(), auth)
                 : Optional.of(call.certifiedUser()
                         .<Caller>map(name -> new Caller.User(name, auth.revision()))
-                        .orElseGet(Caller.Nobody::new));
+                        .orElseGet(Caller.Anonymous::new));
     }
 
     private Optional<Caller> holder(String token, AuthStore auth) {

@@ -95,7 +95,7 @@ final class ClusterService {
     private void add(Call call, MemberAddRequest request, Responder<MemberAddResponse> responder) {
         Optional<List<MemberUrl>> peerUrls = urls(request.getPeerURLsList());
         if (peerUrls.isEmpty()) {
-            responder.refuse(BAD_URLS);
+            responder.reject(BAD_URLS);
             return;
         }
         Instant now = context.member().clock().instant();
@@ -129,7 +129,7 @@ final class ClusterService {
     private void update(Call call, MemberUpdateRequest request, Responder<MemberUpdateResponse> responder) {
         Optional<List<MemberUrl>> peerUrls = urls(request.getPeerURLsList());
         if (peerUrls.isEmpty()) {
-            responder.refuse(BAD_URLS);
+            responder.reject(BAD_URLS);
             return;
         }
         change(
@@ -157,7 +157,7 @@ final class ClusterService {
                         .build());
     }
 
-    private <M> void change(Call call, Command.OfMembers change, Responder<M> responder, Function<Applied, M> answer) {
+    private <M> void change(Call call, Command.MemberChange change, Responder<M> responder, Function<Applied, M> response) {
         context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
@@ -165,9 +165,9 @@ final class ClusterService {
                 _ -> ServiceContext.whenDone(
                         responder,
                         changes.request(change),
-                        refusal -> refusal.ifPresentOrElse(
-                                problem -> responder.refuse(status(problem)),
-                                () -> responder.send(answer.apply(now())))));
+                        rejection -> rejection.ifPresentOrElse(
+                                problem -> responder.reject(status(problem)),
+                                () -> responder.send(response.apply(now())))));
     }
 
     private Applied now() {
@@ -177,24 +177,24 @@ final class ClusterService {
     private static CallStatus status(Membership.Problem problem) {
         return switch (problem) {
             case ID_NOT_FOUND, ID_REMOVED -> NOT_FOUND;
-            case ID_EXISTS -> refused("member ID already exist");
-            case PEER_URL_EXISTS -> refused("Peer URLs already exists");
-            case TOO_MANY_LEARNERS -> refused("too many learner members in cluster");
-            case NOT_LEARNER -> refused("can only promote a learner member");
-            case NO_LEARNER_IN_SYNC -> refused("can only promote a learner member which is in sync with leader");
-            case LAST_MEMBER, OTHER_DATA -> refused("re-configuration failed due to not enough started members");
+            case ID_EXISTS -> rejected("member ID already exist");
+            case PEER_URL_EXISTS -> rejected("Peer URLs already exists");
+            case TOO_MANY_LEARNERS -> rejected("too many learner members in cluster");
+            case NOT_LEARNER -> rejected("can only promote a learner member");
+            case NO_LEARNER_IN_SYNC -> rejected("can only promote a learner member which is in sync with leader");
+            case LAST_MEMBER, OTHER_DATA -> rejected("re-configuration failed due to not enough started members");
         };
     }
 
-    private static CallStatus refused(String why) {
-        return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: " + why);
+    private static CallStatus rejected(String reason) {
+        return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: " + reason);
     }
 
     /** Parses member URLs. Returns empty if there are none or any is invalid. */
     private static Optional<List<MemberUrl>> urls(List<String> texts) {
-        boolean areGood = !texts.isEmpty()
+        boolean areValid = !texts.isEmpty()
                 && texts.stream().allMatch(text -> MemberUrl.problem(text).isEmpty());
-        return areGood ? Optional.of(texts.stream().map(MemberUrl::new).toList()) : Optional.empty();
+        return areValid ? Optional.of(texts.stream().map(MemberUrl::new).toList()) : Optional.empty();
     }
 
     /** Creates a header without a revision, as etcd does. */

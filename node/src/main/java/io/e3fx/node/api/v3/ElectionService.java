@@ -9,7 +9,7 @@ import io.e3fx.messages.ProclaimRequest;
 import io.e3fx.messages.ProclaimResponse;
 import io.e3fx.messages.ResignRequest;
 import io.e3fx.messages.ResignResponse;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Responder;
@@ -62,7 +62,7 @@ final class ElectionService {
                         this::resign));
     }
 
-    private AnswerStream<CampaignResponse> campaign(Call call, CampaignRequest request) {
+    private ResponseStream<CampaignResponse> campaign(Call call, CampaignRequest request) {
         return new LockWait<>(
                         waiting,
                         new LockQueue(request.getName()),
@@ -80,7 +80,7 @@ final class ElectionService {
 
     private void proclaim(Call call, ProclaimRequest message, Responder<ProclaimResponse> responder) {
         if (!message.hasLeader()) {
-            responder.refuse(NO_LEADER_GIVEN);
+            responder.reject(NO_LEADER_GIVEN);
             return;
         }
         LeaderKey leader = message.getLeader();
@@ -89,26 +89,26 @@ final class ElectionService {
         waiting.steps()
                 .propose(
                         call,
-                        LockQueue.whileThere(put.key(), leader.getRev(), put),
-                        responder::refuse,
+                        LockQueue.ifStillExists(put.key(), leader.getRev(), put),
+                        responder::reject,
                         (done, header) -> {
                             if (done.succeeded()) {
                                 responder.send(ProclaimResponse.newBuilder()
                                         .setHeader(header)
                                         .build());
                             } else {
-                                responder.refuse(LockSteps.error("election: not leader"));
+                                responder.reject(LockSteps.error("election: not leader"));
                             }
                         });
     }
 
     private void leader(Call call, LeaderRequest message, Responder<LeaderResponse> responder) {
         LockQueue queue = new LockQueue(message.getName());
-        waiting.steps().read(call, queue, responder::refuse, applied -> {
+        waiting.steps().read(call, queue, responder::reject, applied -> {
             V3Store store = applied.state().v3();
             Optional<KeyValue> first = queue.first(store);
             if (first.isEmpty()) {
-                responder.refuse(LockSteps.error("election: no leader"));
+                responder.reject(LockSteps.error("election: no leader"));
                 return;
             }
             responder.send(LeaderResponse.newBuilder()
@@ -121,7 +121,7 @@ final class ElectionService {
     /** Resigning without being the leader is not an error (case election-resign-nothing). */
     private void resign(Call call, ResignRequest message, Responder<ResignResponse> responder) {
         if (!message.hasLeader()) {
-            responder.refuse(NO_LEADER_GIVEN);
+            responder.reject(NO_LEADER_GIVEN);
             return;
         }
         io.e3fx.node.v3.ByteString key = KvMessages.bytes(message.getLeader().getKey());
@@ -129,8 +129,8 @@ final class ElectionService {
         waiting.steps()
                 .propose(
                         call,
-                        LockQueue.whileThere(key, message.getLeader().getRev(), deletion),
-                        responder::refuse,
+                        LockQueue.ifStillExists(key, message.getLeader().getRev(), deletion),
+                        responder::reject,
                         (_, header) -> responder.send(
                                 ResignResponse.newBuilder().setHeader(header).build()));
     }

@@ -45,7 +45,7 @@ final class EventReader {
      * @param revision the current revision
      * @param catchesUp whether the response may contain several revisions
      */
-    record Question(
+    record Query(
             KeyRange keys, List<FilterType> filters, boolean withPrevKv, long from, long revision, boolean catchesUp) {}
 
     /**
@@ -56,31 +56,31 @@ final class EventReader {
      * @param encoded the events as a serialized response, if they are small and several watchers read them
      */
     record Read(
-            Question question,
+            Query query,
             List<Event> events,
             long newest,
             long next,
             @Nullable ByteString encoded) {
-        Read(Question question, List<Event> events, long newest, long next) {
-            this(question, events, newest, next, null);
+        Read(Query query, List<Event> events, long newest, long next) {
+            this(query, events, newest, next, null);
         }
     }
 
     /** The events of one revision, or of several while the watcher catches up. */
-    Read read(Keyspace keyspace, Question question) {
+    Read read(Keyspace keyspace, Query query) {
         Read known = last;
-        if (known != null && known.question().equals(question)) {
+        if (known != null && known.query().equals(query)) {
             if (known.encoded() == null && bytes(known.events()) <= MAX_ENCODED_BYTES) {
                 ByteString encoded = WatchResponse.newBuilder()
                         .addAllEvents(known.events())
                         .build()
                         .toByteString();
-                known = new Read(question, known.events(), known.newest(), known.next(), encoded);
+                known = new Read(query, known.events(), known.newest(), known.next(), encoded);
                 last = known;
             }
             return known;
         }
-        Read read = readAnew(keyspace, question);
+        Read read = readUncached(keyspace, query);
         // Do not cache large results: a revision can be of any size, and would stay in memory after compaction.
         last = read.events() instanceof LazyList || bytes(read.events()) >= MAX_BYTES ? null : read;
         return read;
@@ -90,38 +90,38 @@ final class EventReader {
         return events.stream().mapToLong(Event::getSerializedSize).sum();
     }
 
-    private static Read readAnew(Keyspace keyspace, Question question) {
+    private static Read readUncached(Keyspace keyspace, Query query) {
         List<Event> events = new ArrayList<>();
         int revisions = 0;
         long bytes = 0;
-        long newest = question.from();
-        long at = keyspace.nextChange(question.from(), question.keys());
-        while (at <= question.revision()
+        long newest = query.from();
+        long at = keyspace.nextChange(query.from(), query.keys());
+        while (at <= query.revision()
                 && (events.isEmpty()
-                        || (question.catchesUp()
+                        || (query.catchesUp()
                                 && revisions < MAX_REVISIONS
                                 && bytes < MAX_BYTES
                                 && events.size() < MAX_EVENTS))) {
-            List<Event> found = events(keyspace, at, question);
+            List<Event> found = events(keyspace, at, query);
             if (found instanceof LazyList) {
                 // A revision with many events gets its own response.
                 return events.isEmpty()
-                        ? new Read(question, found, at, keyspace.nextChange(at + 1, question.keys()))
-                        : new Read(question, List.copyOf(events), newest, at);
+                        ? new Read(query, found, at, keyspace.nextChange(at + 1, query.keys()))
+                        : new Read(query, List.copyOf(events), newest, at);
             }
             events.addAll(found);
             bytes += bytes(found);
             revisions++;
             newest = at;
-            at = keyspace.nextChange(at + 1, question.keys());
+            at = keyspace.nextChange(at + 1, query.keys());
         }
-        return new Read(question, List.copyOf(events), newest, at);
+        return new Read(query, List.copyOf(events), newest, at);
     }
 
-    private static List<Event> events(Keyspace keyspace, long atRevision, Question question) {
-        Predicate<KeyValue> isWanted = change -> question.keys().contains(change.key())
-                && !question.filters().contains(change.isDeletion() ? FilterType.NODELETE : FilterType.NOPUT);
+    private static List<Event> events(Keyspace keyspace, long atRevision, Query query) {
+        Predicate<KeyValue> isWanted = change -> query.keys().contains(change.key())
+                && !query.filters().contains(change.isDeletion() ? FilterType.NODELETE : FilterType.NOPUT);
         return LazyList.map(
-                keyspace.events(atRevision, isWanted), event -> KvMessages.event(event, question.withPrevKv()));
+                keyspace.events(atRevision, isWanted), event -> KvMessages.event(event, query.withPrevKv()));
     }
 }

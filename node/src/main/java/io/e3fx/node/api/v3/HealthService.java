@@ -3,7 +3,7 @@ package io.e3fx.node.api.v3;
 import io.e3fx.messages.HealthCheckRequest;
 import io.e3fx.messages.HealthCheckResponse;
 import io.e3fx.messages.HealthCheckResponse.ServingStatus;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Responder;
@@ -37,7 +37,7 @@ final class HealthService {
         if (status == ServingStatus.SERVING) {
             responder.send(message(status));
         } else {
-            responder.refuse(new CallStatus(StatusCode.NOT_FOUND, "unknown service"));
+            responder.reject(new CallStatus(StatusCode.NOT_FOUND, "unknown service"));
         }
     }
 
@@ -50,9 +50,9 @@ final class HealthService {
     }
 
     /** Sends the status once, since it never changes while the server runs. */
-    private static final class Watch implements AnswerStream<HealthCheckResponse> {
+    private static final class Watch implements ResponseStream<HealthCheckResponse> {
         private final ServingStatus status;
-        private boolean isTold;
+        private boolean isSent;
 
         Watch(ServingStatus status) {
             this.status = status;
@@ -60,11 +60,11 @@ final class HealthService {
 
         @Override
         public Next<HealthCheckResponse> next() {
-            if (isTold) {
+            if (isSent) {
                 return new Next.Nothing<>();
             }
-            isTold = true;
-            return new Next.Answer<>(message(status));
+            isSent = true;
+            return new Next.Response<>(message(status));
         }
     }
 }

@@ -27,7 +27,7 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
     private final LeaseTimes times;
     private final Call call;
     private final Deque<Renewal> pending = new ArrayDeque<>();
-    private boolean heardAll;
+    private boolean isHalfClosed;
 
     KeepAlive(ServiceContext context, LeaseTimes times, Call call) {
         this.context = context;
@@ -36,7 +36,7 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
     }
 
     @Override
-    public boolean takesRequests() {
+    public boolean acceptsRequests() {
         return pending.size() < MAX_PENDING;
     }
 
@@ -44,11 +44,11 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
     public void receive(LeaseKeepAliveRequest request) {
         Renewal renewal = new Renewal();
         pending.add(renewal);
-        RequiredPermission required = new RequiredPermission.KeysOf(V3Permission.Type.WRITE, request.getID());
+        RequiredPermission required = new RequiredPermission.LeaseKeys(V3Permission.Type.WRITE, request.getID());
         ServiceContext.whenDone(
                 renewal,
-                context.refusal(call, required),
-                refusal -> refusal.ifPresentOrElse(renewal::refuse, () -> renew(request, renewal)));
+                context.rejection(call, required),
+                rejection -> rejection.ifPresentOrElse(renewal::reject, () -> renew(request, renewal)));
     }
 
     private void renew(LeaseKeepAliveRequest request, Renewal renewal) {
@@ -67,14 +67,14 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
 
     @Override
     public void receivedAll() {
-        heardAll = true;
+        isHalfClosed = true;
     }
 
     @Override
     public Next<LeaseKeepAliveResponse> next() {
         Renewal oldest = pending.peek();
         if (oldest == null) {
-            return heardAll ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
+            return isHalfClosed ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
         }
         Next<LeaseKeepAliveResponse> result = oldest.result;
         if (!(result instanceof Next.Nothing)) {
@@ -88,12 +88,12 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
 
         @Override
         public void send(LeaseKeepAliveResponse message) {
-            result = new Next.Answer<>(message);
+            result = new Next.Response<>(message);
             call.wakeUp();
         }
 
         @Override
-        public void refuse(CallStatus status) {
+        public void reject(CallStatus status) {
             result = new Next.End<>(status);
             call.wakeUp();
         }

@@ -14,22 +14,22 @@ import java.util.function.Consumer;
  */
 final class KeyIndex<T> {
     /** Longer prefixes are truncated, to bound the cost of long keys. */
-    private static final int MAX_BEGINNING_BYTES = 128;
+    private static final int MAX_PREFIX_BYTES = 128;
 
-    private final Map<ByteString, Map<T, KeyRange>> byBeginning = new HashMap<>();
+    private final Map<ByteString, Map<T, KeyRange>> byPrefix = new HashMap<>();
 
     /** The number of prefixes of each length. */
-    private final int[] beginnings = new int[MAX_BEGINNING_BYTES + 1];
+    private final int[] prefixCounts = new int[MAX_PREFIX_BYTES + 1];
 
     private int size;
 
     /** Adds a reader, which must not be present yet. */
     void add(KeyRange keys, T reader) {
         size++;
-        ByteString beginning = beginning(keys);
-        byBeginning
-                .computeIfAbsent(beginning, added -> {
-                    beginnings[added.length()]++;
+        ByteString prefix = prefix(keys);
+        byPrefix
+                .computeIfAbsent(prefix, added -> {
+                    prefixCounts[added.length()]++;
                     return HashMap.newHashMap(1);
                 })
                 .put(reader, keys);
@@ -37,12 +37,12 @@ final class KeyIndex<T> {
 
     /** Removes a reader if it is present. */
     void remove(KeyRange keys, T reader) {
-        byBeginning.computeIfPresent(beginning(keys), (beginning, readers) -> {
+        byPrefix.computeIfPresent(prefix(keys), (prefix, readers) -> {
             size -= readers.remove(reader) == null ? 0 : 1;
             if (!readers.isEmpty()) {
                 return readers;
             }
-            beginnings[beginning.length()]--;
+            prefixCounts[prefix.length()]--;
             return null;
         });
     }
@@ -53,10 +53,10 @@ final class KeyIndex<T> {
 
     /** Visits each reader whose range contains {@code key}. */
     void forEach(ByteString key, Consumer<? super T> consumer) {
-        int longest = Math.min(key.length(), MAX_BEGINNING_BYTES);
+        int longest = Math.min(key.length(), MAX_PREFIX_BYTES);
         for (int length = 0; length <= longest; length++) {
-            if (beginnings[length] > 0) {
-                byBeginning.getOrDefault(key.first(length), Map.of()).forEach((reader, keys) -> {
+            if (prefixCounts[length] > 0) {
+                byPrefix.getOrDefault(key.first(length), Map.of()).forEach((reader, keys) -> {
                     if (keys.contains(key)) {
                         consumer.accept(reader);
                     }
@@ -67,11 +67,11 @@ final class KeyIndex<T> {
 
     /** Visits all readers. */
     void forEach(Consumer<? super T> consumer) {
-        byBeginning.values().forEach(readers -> readers.keySet().forEach(consumer));
+        byPrefix.values().forEach(readers -> readers.keySet().forEach(consumer));
     }
 
-    private static ByteString beginning(KeyRange keys) {
-        ByteString beginning = keys.beginning();
-        return beginning.first(Math.min(beginning.length(), MAX_BEGINNING_BYTES));
+    private static ByteString prefix(KeyRange keys) {
+        ByteString prefix = keys.commonPrefix();
+        return prefix.first(Math.min(prefix.length(), MAX_PREFIX_BYTES));
     }
 }

@@ -17,7 +17,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.RequestCheck;
 import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Outcome;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.util.List;
@@ -65,21 +65,21 @@ final class KvService {
     }
 
     private <R extends V3Response, M> void propose(
-            Call call, V3Request<R> request, Responder<M> responder, ServiceContext.Answer<R, M> answer) {
+            Call call, V3Request<R> request, Responder<M> responder, ServiceContext.ResponseMapper<R, M> response) {
         if (isWellFormed(request, responder)) {
-            context.propose(call, request, responder, answer);
+            context.propose(call, request, responder, response);
         }
     }
 
     /** Validates the request. If it is invalid, rejects the call and returns false. */
     private boolean isWellFormed(V3Request<?> request, Responder<?> responder) {
         if (request.bytes() > limits.requestBytes()) {
-            responder.refuse(TOO_LARGE);
+            responder.reject(TOO_LARGE);
             return false;
         }
-        Optional<V3Refusal> refusal = RequestCheck.refusal(request, limits.txnOps());
-        refusal.ifPresent(why -> responder.refuse(Statuses.of(why)));
-        return refusal.isEmpty();
+        Optional<V3Rejection> rejection = RequestCheck.rejection(request, limits.txnOps());
+        rejection.ifPresent(reason -> responder.reject(Statuses.of(reason)));
+        return rejection.isEmpty();
     }
 
     private void range(Call call, RangeRequest message, Responder<Message> responder) {
@@ -89,9 +89,9 @@ final class KvService {
         }
         Consumer<Applied> reader = applied -> {
             switch (applied.state().v3().range(request)) {
-                case V3Outcome.Answered<V3Response.Range>(var found) ->
+                case V3Outcome.Succeeded<V3Response.Range>(var found) ->
                     responder.send(KvMessages.range(found, context.header(applied, found.revision())));
-                case V3Outcome.Refused<V3Response.Range>(var refusal) -> responder.refuse(Statuses.of(refusal));
+                case V3Outcome.Rejected<V3Response.Range>(var rejection) -> responder.reject(Statuses.of(rejection));
             }
         };
         context.read(
@@ -104,7 +104,7 @@ final class KvService {
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
         if (!KvMessages.isComplete(message)) {
-            responder.refuse(Statuses.of(V3Refusal.KEY_NOT_FOUND)); // case txn-empty-op
+            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // case txn-empty-op
             return;
         }
         V3Request.Txn request = KvMessages.txn(message);
@@ -125,9 +125,9 @@ final class KvService {
             Call call, V3Request.Txn request, ServiceContext.Consistency consistency, Responder<Message> responder) {
         context.read(call, consistency, RequiredPermission.of(request), responder, onPool(call, responder, applied -> {
             switch (applied.state().v3().apply(request).outcome()) {
-                case V3Outcome.Answered<V3Response.Txn>(var result) ->
+                case V3Outcome.Succeeded<V3Response.Txn>(var result) ->
                     responder.send(KvMessages.txn(result, context.header(applied, result.revision())));
-                case V3Outcome.Refused<V3Response.Txn>(var refusal) -> responder.refuse(Statuses.of(refusal));
+                case V3Outcome.Rejected<V3Response.Txn>(var rejection) -> responder.reject(Statuses.of(rejection));
             }
         }));
     }

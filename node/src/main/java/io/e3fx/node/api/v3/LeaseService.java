@@ -106,35 +106,35 @@ final class LeaseService {
     private void timeToLive(Call call, LeaseTimeToLiveRequest message, Responder<Message> responder) {
         context.whenReady(
                 responder,
-                () -> times.left(message.getID()),
+                () -> times.remaining(message.getID()),
                 left ->
                         // This member may lag behind the leader that supplied the TTL.
                         context.read(
                                 call,
                                 ServiceContext.Consistency.LINEARIZABLE,
                                 message.getKeys()
-                                        ? new RequiredPermission.KeysOf(V3Permission.Type.READ, message.getID())
+                                        ? new RequiredPermission.LeaseKeys(V3Permission.Type.READ, message.getID())
                                         : new RequiredPermission.AnyUser(),
                                 responder,
-                                applied -> responder.send(answer(message, left, applied))));
+                                applied -> responder.send(response(message, left, applied))));
     }
 
-    private Message answer(LeaseTimeToLiveRequest message, Optional<Duration> left, Applied applied) {
-        LeaseTimeToLiveResponse.Builder answer = LeaseTimeToLiveResponse.newBuilder()
+    private Message response(LeaseTimeToLiveRequest message, Optional<Duration> left, Applied applied) {
+        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
                 .setHeader(context.header(applied, applied.state().v3().revision()))
                 .setID(message.getID());
         V3Lease lease = applied.state().v3().leases().byId().get(message.getID());
         if (lease == null || left.isEmpty()) {
-            return answer.setTTL(NO_LEASE).build();
+            return response.setTTL(NO_LEASE).build();
         }
-        answer.setTTL(left.get().toSeconds()).setGrantedTTL(lease.ttlSeconds());
+        response.setTTL(left.get().toSeconds()).setGrantedTTL(lease.ttlSeconds());
         if (!message.getKeys()) {
-            return answer.build();
+            return response.build();
         }
         List<ByteString> keys = LazyList.map(lease.keys(), KvMessages::message);
         return keys instanceof LazyList
-                ? new LazyMessage(answer.build(), LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, keys)
-                : answer.addAllKeys(keys).build();
+                ? new LazyMessage(response.build(), LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, keys)
+                : response.addAllKeys(keys).build();
     }
 
     /** Lists the leases. As in etcd, this needs no quorum. */
@@ -145,7 +145,7 @@ final class LeaseService {
                 new RequiredPermission.EveryLease(),
                 responder,
                 applied -> {
-                    LeaseLeasesResponse.Builder answer = LeaseLeasesResponse.newBuilder()
+                    LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder()
                             .setHeader(
                                     context.header(applied, applied.state().v3().revision()));
                     List<LeaseStatus> leases = LazyList.map(
@@ -153,8 +153,8 @@ final class LeaseService {
                             id -> LeaseStatus.newBuilder().setID(id).build());
                     responder.send(
                             leases instanceof LazyList
-                                    ? new LazyMessage(answer.build(), LeaseLeasesResponse.LEASES_FIELD_NUMBER, leases)
-                                    : answer.addAllLeases(leases).build());
+                                    ? new LazyMessage(response.build(), LeaseLeasesResponse.LEASES_FIELD_NUMBER, leases)
+                                    : response.addAllLeases(leases).build());
                 });
     }
 }

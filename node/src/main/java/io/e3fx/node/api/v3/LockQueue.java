@@ -38,7 +38,7 @@ record LockQueue(ByteString name) {
     }
 
     /** Builds a transaction that runs {@code op} only if the key still has this create revision. */
-    static V3Request.Txn whileThere(io.e3fx.node.v3.ByteString key, long createRevision, V3Request.Op<?> op) {
+    static V3Request.Txn ifStillExists(io.e3fx.node.v3.ByteString key, long createRevision, V3Request.Op<?> op) {
         return new V3Request.Txn(List.of(created(key, createRevision)), List.of(op), List.of());
     }
 
@@ -67,7 +67,7 @@ record LockQueue(ByteString name) {
     }
 
     /** Returns whether the key still exists with this create revision. */
-    static boolean isThere(V3Store store, io.e3fx.node.v3.ByteString key, long createRevision) {
+    static boolean exists(V3Store store, io.e3fx.node.v3.ByteString key, long createRevision) {
         return store.keyspace()
                 .get(key)
                 .filter(pair -> pair.createRevision() == createRevision)

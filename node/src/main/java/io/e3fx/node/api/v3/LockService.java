@@ -49,7 +49,7 @@ final class LockService {
                 .propose(
                         call,
                         new V3Request.DeleteRange(key, Set.of()),
-                        responder::refuse,
+                        responder::reject,
                         (_, header) -> responder.send(
                                 UnlockResponse.newBuilder().setHeader(header).build()));
     }

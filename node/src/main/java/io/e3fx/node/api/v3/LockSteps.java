@@ -30,11 +30,11 @@ record LockSteps(ServiceContext context) {
 
     /** Proposes a request and passes the result to {@code next}, possibly on the apply thread. */
     <R extends V3Response> void propose(
-            Call call, V3Request<R> request, Consumer<CallStatus> refused, BiConsumer<? super R, ResponseHeader> next) {
-        Responder<Runnable> step = new Step(refused);
-        RequestCheck.refusal(request, MAX_TXN_OPS)
+            Call call, V3Request<R> request, Consumer<CallStatus> onRejected, BiConsumer<? super R, ResponseHeader> next) {
+        Responder<Runnable> step = new Step(onRejected);
+        RequestCheck.rejection(request, MAX_TXN_OPS)
                 .ifPresentOrElse(
-                        why -> step.refuse(Statuses.of(why)),
+                        reason -> step.reject(Statuses.of(reason)),
                         () -> context.propose(
                                 call, request, step, (response, header) -> () -> next.accept(response, header)));
     }
@@ -43,28 +43,28 @@ record LockSteps(ServiceContext context) {
     void undo(V3Request<?> request) {
         ServedMember member = context.member();
         var _ = member.consensus()
-                .propose(new Command.OfV3<>(request, member.clock().instant()));
+                .propose(new Command.V3Operation<>(request, member.clock().instant()));
     }
 
     /** Performs a linearizable read, if the caller has permission to read the queue. */
-    void read(Call call, LockQueue queue, Consumer<CallStatus> refused, Consumer<Applied> next) {
+    void read(Call call, LockQueue queue, Consumer<CallStatus> onRejected, Consumer<Applied> next) {
         context.read(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,
                 new RequiredPermission.Keys(V3Permission.Type.READ, queue.keys()),
-                new Step(refused),
+                new Step(onRejected),
                 next);
     }
 
-    private record Step(Consumer<CallStatus> refused) implements Responder<Runnable> {
+    private record Step(Consumer<CallStatus> onRejected) implements Responder<Runnable> {
         @Override
         public void send(Runnable next) {
             next.run();
         }
 
         @Override
-        public void refuse(CallStatus status) {
-            refused.accept(error(status.message()));
+        public void reject(CallStatus status) {
+            onRejected.accept(error(status.message()));
         }
     }
 }

@@ -2,7 +2,7 @@ package io.e3fx.node.api.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.machine.Applied;
@@ -22,19 +22,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the response type
  */
-final class LockWait<M> implements AnswerStream<M> {
+final class LockWait<M> implements ResponseStream<M> {
     /** The TTL of the lease granted to a client that supplies none. */
     private static final long OWN_TTL_SECONDS = 60;
 
     private final Waiting waiting;
     private final LockQueue queue;
     private final Call call;
-    private final BiFunction<Place, ResponseHeader, M> answer;
-    private volatile @Nullable CallStatus refusal;
+    private final BiFunction<Place, ResponseHeader, M> response;
+    private volatile @Nullable CallStatus rejection;
     private volatile @Nullable Place place;
-    private volatile boolean isOver;
+    private volatile boolean isClosed;
     private Optional<KeyValue> before = Optional.empty();
-    private boolean isAnswered;
+    private boolean hasResponded;
 
     /**
      * The dependencies that waiting calls share.
@@ -54,13 +54,13 @@ final class LockWait<M> implements AnswerStream<M> {
     /**
      * Creates the wait; {@link #join} enters the queue.
      *
-     * @param answer builds the response from the current header once the key is first
+     * @param response builds the response from the current header once the key is first
      */
-    LockWait(Waiting waiting, LockQueue queue, Call call, BiFunction<Place, ResponseHeader, M> answer) {
+    LockWait(Waiting waiting, LockQueue queue, Call call, BiFunction<Place, ResponseHeader, M> response) {
         this.waiting = waiting;
         this.queue = queue;
         this.call = call;
-        this.answer = answer;
+        this.response = response;
     }
 
     /**
@@ -76,7 +76,7 @@ final class LockWait<M> implements AnswerStream<M> {
                     .propose(
                             call,
                             new V3Request.LeaseGrant(own, OWN_TTL_SECONDS),
-                            this::refuse,
+                            this::reject,
                             (_, _) -> put(own, value));
         } else {
             put(lease, value);
@@ -84,13 +84,13 @@ final class LockWait<M> implements AnswerStream<M> {
         return this;
     }
 
-    private void refuse(CallStatus status) {
-        refusal = status;
+    private void reject(CallStatus status) {
+        rejection = status;
         call.wakeUp();
     }
 
     private void put(long lease, ByteString value) {
-        waiting.steps().propose(call, queue.join(lease, value), this::refuse, (done, header) -> {
+        waiting.steps().propose(call, queue.join(lease, value), this::reject, (done, header) -> {
             long created = done.succeeded()
                     ? done.revision()
                     : ((V3Response.Range) done.responses().getFirst())
@@ -98,7 +98,7 @@ final class LockWait<M> implements AnswerStream<M> {
                             .getFirst()
                             .createRevision();
             place = new Place(lease, queue.key(lease), created, header);
-            if (isOver) {
+            if (isClosed) {
                 leave();
             } else {
                 call.wakeUp();
@@ -108,23 +108,23 @@ final class LockWait<M> implements AnswerStream<M> {
 
     @Override
     public Next<M> next() {
-        CallStatus refused = refusal;
+        CallStatus rejected = rejection;
         Place mine = place;
-        if (isAnswered) {
+        if (hasResponded) {
             return new Next.End<>(CallStatus.OK);
-        } else if (refused != null) {
-            return new Next.End<>(refused);
+        } else if (rejected != null) {
+            return new Next.End<>(rejected);
         }
-        return mine == null ? new Next.Nothing<>() : look(mine);
+        return mine == null ? new Next.Nothing<>() : checkPosition(mine);
     }
 
-    private Next<M> look(Place mine) {
+    private Next<M> checkPosition(Place mine) {
         Applied applied = waiting.steps().context().member().consensus().applied();
         V3Store store = applied.state().v3();
-        if (!LockQueue.isThere(store, mine.key(), mine.createRevision())) {
+        if (!LockQueue.exists(store, mine.key(), mine.createRevision())) {
             return new Next.End<>(LockSteps.error("mutex: session is expired"));
         }
-        if (before.filter(other -> LockQueue.isThere(store, other.key(), other.createRevision()))
+        if (before.filter(other -> LockQueue.exists(store, other.key(), other.createRevision()))
                 .isPresent()) {
             return new Next.Nothing<>();
         }
@@ -133,16 +133,16 @@ final class LockWait<M> implements AnswerStream<M> {
         if (before.isPresent()) {
             return new Next.Nothing<>();
         }
-        isAnswered = true;
+        hasResponded = true;
         ResponseHeader now = waiting.steps().context().header(applied, store.revision());
-        return new Next.Answer<>(answer.apply(mine, hasWaited ? now : mine.joined()));
+        return new Next.Response<>(response.apply(mine, hasWaited ? now : mine.joined()));
     }
 
     @Override
     public void close() {
-        isOver = true;
+        isClosed = true;
         waiting.feed().leave(call);
-        if (!isAnswered) {
+        if (!hasResponded) {
             leave();
         }
     }
@@ -152,7 +152,7 @@ final class LockWait<M> implements AnswerStream<M> {
         Place mine = place;
         if (mine != null) {
             V3Request.DeleteRange deletion = new V3Request.DeleteRange(KeyRange.of(mine.key()), Set.of());
-            waiting.steps().undo(LockQueue.whileThere(mine.key(), mine.createRevision(), deletion));
+            waiting.steps().undo(LockQueue.ifStillExists(mine.key(), mine.createRevision(), deletion));
         }
     }
 }

@@ -14,7 +14,7 @@ import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.SnapshotResponse;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Responder;
@@ -26,7 +26,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.v3.KeyspaceHash;
 import io.e3fx.node.v3.RequiredPermission;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -129,7 +129,7 @@ final class MaintenanceService {
                 call, responder, () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
     }
 
-    private AnswerStream<SnapshotResponse> snapshot(Call call) {
+    private ResponseStream<SnapshotResponse> snapshot(Call call) {
         var sender = new SnapshotSender(call);
         asClusterRoot(
                 call, sender, () -> sender.send(context.member().consensus().applied()));
@@ -138,14 +138,14 @@ final class MaintenanceService {
 
     private void downgrade(Call call, DowngradeRequest request, Responder<DowngradeResponse> responder) {
         context.readAsClusterRoot(
-                call, ServiceContext.Consistency.SERIALIZABLE, responder, _ -> responder.refuse(refusal(request)));
+                call, ServiceContext.Consistency.SERIALIZABLE, responder, _ -> responder.reject(rejection(request)));
     }
 
     private void hash(Call call, Responder<HashResponse> responder) {
         readAsRoot(
                 call,
                 responder,
-                applied -> answerHash(
+                applied -> respondWithHash(
                         applied,
                         applied.state().v3().revision(),
                         responder,
@@ -158,12 +158,12 @@ final class MaintenanceService {
     private void hashKv(Call call, HashKVRequest request, Responder<HashKVResponse> responder) {
         readAsRoot(call, responder, applied -> {
             long now = applied.state().v3().revision();
-            Optional<V3Refusal> refusal = applied.state().v3().refusal(request.getRevision());
-            if (refusal.isPresent()) {
-                responder.refuse(Statuses.of(refusal.get()));
+            Optional<V3Rejection> rejection = applied.state().v3().rejection(request.getRevision());
+            if (rejection.isPresent()) {
+                responder.reject(Statuses.of(rejection.get()));
                 return;
             }
-            answerHash(
+            respondWithHash(
                     applied,
                     request.getRevision() > 0 ? request.getRevision() : now,
                     responder,
@@ -182,9 +182,9 @@ final class MaintenanceService {
     private void readAsRoot(Call call, Responder<?> responder, Consumer<Applied> reader) {
         ServiceContext.whenDone(
                 responder,
-                context.refusal(call, new RequiredPermission.Root()),
-                refusal -> refusal.ifPresentOrElse(
-                        why -> responder.refuse(inOtherWords(why)),
+                context.rejection(call, new RequiredPermission.Root()),
+                rejection -> rejection.ifPresentOrElse(
+                        reason -> responder.reject(asAuthError(reason)),
                         () -> reader.accept(context.member().consensus().applied())));
     }
 
@@ -193,17 +193,17 @@ final class MaintenanceService {
         readAsRoot(call, responder, applied -> context.checkV2Root(call, applied.state(), responder, granted));
     }
 
-    private static CallStatus inOtherWords(CallStatus refusal) {
-        return refusal.code() == StatusCode.UNAVAILABLE
-                ? refusal
-                : new CallStatus(StatusCode.UNKNOWN, refusal.message().replace("etcdserver: ", "auth: "));
+    private static CallStatus asAuthError(CallStatus rejection) {
+        return rejection.code() == StatusCode.UNAVAILABLE
+                ? rejection
+                : new CallStatus(StatusCode.UNKNOWN, rejection.message().replace("etcdserver: ", "auth: "));
     }
 
     /** Hashes on a separate thread, because hashing is slow and would block a shared thread. */
-    private static <M> void answerHash(
-            Applied applied, long atRevision, Responder<M> responder, IntFunction<M> answer) {
+    private static <M> void respondWithHash(
+            Applied applied, long atRevision, Responder<M> responder, IntFunction<M> response) {
         Thread.startVirtualThread(() ->
-                responder.send(answer.apply(KeyspaceHash.of(applied.state().v3().keyspace(), atRevision))));
+                responder.send(response.apply(KeyspaceHash.of(applied.state().v3().keyspace(), atRevision))));
     }
 
     private void moveLeader(Call call, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {
@@ -218,7 +218,7 @@ final class MaintenanceService {
         ServedMember member = context.member();
         MemberId target = new MemberId(request.getTargetID());
         if (member.consensus().leadership().role() != Leadership.Role.LEADER) {
-            responder.refuse(NOT_LEADER);
+            responder.reject(NOT_LEADER);
             return;
         }
         if (applied.state()
@@ -226,21 +226,21 @@ final class MaintenanceService {
                 .member(target)
                 .filter(found -> !found.isLearner())
                 .isEmpty()) {
-            responder.refuse(BAD_TRANSFEREE);
+            responder.reject(BAD_TRANSFEREE);
             return;
         }
         var _ = member.administration().makeLeader(target).whenComplete((_, failure) -> {
             if (failure == null) {
                 responder.send(MoveLeaderResponse.getDefaultInstance());
             } else {
-                responder.refuse(new CallStatus(
+                responder.reject(new CallStatus(
                         StatusCode.UNAVAILABLE, "etcdserver: leadership transfer failed: " + failure.getMessage()));
             }
         });
     }
 
     /** No release of etcd can read the data directory of this server, so no version is a downgrade target. */
-    private static CallStatus refusal(DowngradeRequest request) {
+    private static CallStatus rejection(DowngradeRequest request) {
         if (request.getAction() == DowngradeRequest.DowngradeAction.CANCEL) {
             return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job");
         }

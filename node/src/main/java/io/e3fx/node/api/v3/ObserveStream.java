@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.LeaderResponse;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.machine.Applied;
@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Streams the leaders of an election and every value that they proclaim after first being reported. A leader that is
  * gone before the client is ready for the next response is skipped.
  */
-final class ObserveStream implements AnswerStream<LeaderResponse> {
+final class ObserveStream implements ResponseStream<LeaderResponse> {
     private final LockWait.Waiting waiting;
     private final LockQueue queue;
     private final Call call;
-    private volatile @Nullable CallStatus refusal;
+    private volatile @Nullable CallStatus rejection;
     private volatile boolean isReady;
-    private Optional<KeyValue> told = Optional.empty();
+    private Optional<KeyValue> lastSent = Optional.empty();
 
     ObserveStream(LockWait.Waiting waiting, LockQueue queue, Call call) {
         this.waiting = waiting;
@@ -35,7 +35,7 @@ final class ObserveStream implements AnswerStream<LeaderResponse> {
                         call,
                         queue,
                         status -> {
-                            refusal = status;
+                            rejection = status;
                             call.wakeUp();
                         },
                         _ -> {
@@ -47,34 +47,34 @@ final class ObserveStream implements AnswerStream<LeaderResponse> {
 
     @Override
     public Next<LeaderResponse> next() {
-        CallStatus refused = refusal;
-        if (refused != null) {
-            return new Next.End<>(refused);
+        CallStatus rejected = rejection;
+        if (rejected != null) {
+            return new Next.End<>(rejected);
         }
-        return isReady ? look() : new Next.Nothing<>();
+        return isReady ? poll() : new Next.Nothing<>();
     }
 
-    private Next<LeaderResponse> look() {
+    private Next<LeaderResponse> poll() {
         Applied applied = waiting.steps().context().member().consensus().applied();
         V3Store store = applied.state().v3();
-        Optional<KeyValue> proclaimed = told.flatMap(last -> store.keyspace()
+        Optional<KeyValue> proclaimed = lastSent.flatMap(last -> store.keyspace()
                 .next(last.key(), last.modRevision())
                 .filter(next -> next.createRevision() == last.createRevision()));
         if (proclaimed.isPresent()) {
-            return tell(proclaimed.get(), applied, proclaimed.get().modRevision());
+            return report(proclaimed.get(), applied, proclaimed.get().modRevision());
         }
-        if (told.filter(last -> LockQueue.isThere(store, last.key(), last.createRevision()))
+        if (lastSent.filter(last -> LockQueue.exists(store, last.key(), last.createRevision()))
                 .isPresent()) {
             return new Next.Nothing<>();
         }
         return queue.first(store)
-                .map(first -> tell(first, applied, store.revision()))
+                .map(first -> report(first, applied, store.revision()))
                 .orElseGet(Next.Nothing::new);
     }
 
-    private Next<LeaderResponse> tell(KeyValue leader, Applied applied, long revision) {
-        told = Optional.of(leader);
-        return new Next.Answer<>(LeaderResponse.newBuilder()
+    private Next<LeaderResponse> report(KeyValue leader, Applied applied, long revision) {
+        lastSent = Optional.of(leader);
+        return new Next.Response<>(LeaderResponse.newBuilder()
                 .setHeader(waiting.steps().context().header(applied, revision))
                 .setKv(KvMessages.pair(leader))
                 .build());

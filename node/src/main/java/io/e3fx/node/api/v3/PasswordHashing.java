@@ -21,7 +21,7 @@ import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.Caller;
 import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3PasswordHash;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import io.e3fx.node.v3.V3User;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -53,11 +53,11 @@ final class PasswordHashing {
             if (EtcdApi.V3.isUnprotected(applied.state())) {
                 loginV2Root(request, applied, responder);
             } else if (!auth.isEnabled()) {
-                responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
+                responder.reject(Statuses.of(V3Rejection.AUTH_NOT_ENABLED));
             } else if (user.isEmpty()) {
-                responder.refuse(Statuses.of(V3Refusal.AUTH_FAILED));
+                responder.reject(Statuses.of(V3Rejection.AUTH_FAILED));
             } else if (user.get().password().isEmpty()) {
-                responder.refuse(Statuses.of(V3Refusal.NO_PASSWORD_USER));
+                responder.reject(Statuses.of(V3Rejection.NO_PASSWORD_USER));
             } else {
                 check(request, user.get().password().get(), applied, responder);
             }
@@ -83,7 +83,7 @@ final class PasswordHashing {
                                 .setToken(token)
                                 .build());
                     } else {
-                        responder.refuse(Statuses.of(V3Refusal.AUTH_NOT_ENABLED));
+                        responder.reject(Statuses.of(V3Rejection.AUTH_NOT_ENABLED));
                     }
                 });
     }
@@ -95,9 +95,9 @@ final class PasswordHashing {
             Responder<AuthenticateResponse> responder) {
         Optional<JsonWebTokens> jwt = context.callers().settings().jwt();
         ServiceContext.whenDone(
-                responder, context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()), isRight -> {
-                    if (!isRight) {
-                        responder.refuse(Statuses.of(V3Refusal.AUTH_FAILED));
+                responder, context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()), isCorrect -> {
+                    if (!isCorrect) {
+                        responder.reject(Statuses.of(V3Rejection.AUTH_FAILED));
                     } else if (jwt.isPresent()) {
                         issue(jwt.get(), request.getName(), applied, responder);
                     } else {
@@ -116,15 +116,15 @@ final class PasswordHashing {
                                         applied, applied.state().v3().revision()))
                                 .setToken(token)
                                 .build()),
-                        () -> responder.refuse(VERIFY_ONLY));
+                        () -> responder.reject(VERIFY_ONLY));
     }
 
     private void login(String user, V3PasswordHash password, Responder<AuthenticateResponse> responder) {
         String token = newToken();
         context.propose(
-                new Caller.Nobody(),
+                new Caller.Anonymous(),
                 (caller, acceptedAt) ->
-                        new Command.OfV3Auth(new V3AuthChange.Login(user, password, token), caller, acceptedAt),
+                        new Command.ChangeV3Auth(new V3AuthChange.Login(user, password, token), caller, acceptedAt),
                 responder,
                 (done, committed) -> AuthenticateResponse.newBuilder()
                         .setHeader(context.header(committed.applied(), done.revision()))

@@ -23,33 +23,33 @@ final class RequiredLeader {
     private static final CallStatus NO_LEADER = new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: no leader");
 
     /** The number of consecutive checks without a leader after which streams are ended, as in etcd. */
-    private static final int LOOKS = 3;
+    private static final int MAX_FAILED_CHECKS = 3;
 
     private final Consensus consensus;
-    private final Executor nextLook;
+    private final Executor nextCheck;
 
     /** Its monitor guards this set and the two fields below. */
-    private final Set<Led<?, ?>> streams = new HashSet<>();
+    private final Set<LeaderBoundStream<?, ?>> streams = new HashSet<>();
 
     /** Whether a check is scheduled. The first check that finds no streams clears it. */
-    private boolean isLooking;
+    private boolean isChecking;
 
-    private int looksWithoutLeader;
+    private int checksWithoutLeader;
 
     /**
      * Monitors a member's leader.
      *
-     * @param patience how long the member may have no leader before streams are ended
+     * @param timeout how long the member may have no leader before streams are ended
      */
-    RequiredLeader(Consensus consensus, Duration patience) {
+    RequiredLeader(Consensus consensus, Duration timeout) {
         this.consensus = consensus;
-        this.nextLook = CompletableFuture.delayedExecutor(patience.toMillis() / LOOKS, TimeUnit.MILLISECONDS);
+        this.nextCheck = CompletableFuture.delayedExecutor(timeout.toMillis() / MAX_FAILED_CHECKS, TimeUnit.MILLISECONDS);
     }
 
     /** Wraps a method so that it honours {@code hasleader}. As in etcd, a unary call in progress is not interrupted. */
     <Q extends Message, R extends Message> Rpc<Q, R> enforcedOn(Rpc<Q, R> method) {
         Rpc<Q, R> rejecting = Rpc.unary(
-                method.path(), List.of(), method.emptyRequest(), (_, _, responder) -> responder.refuse(NO_LEADER));
+                method.path(), List.of(), method.emptyRequest(), (_, _, responder) -> responder.reject(NO_LEADER));
         return method.openedBy(call -> {
             if (call.metadata("hasleader").filter("true"::equals).isEmpty()) {
                 return method.opener().open(call);
@@ -57,7 +57,7 @@ final class RequiredLeader {
             if (method.isUnary()) {
                 return (hasLeader() ? method : rejecting).opener().open(call);
             }
-            return new Led<>(call, method.opener().open(call));
+            return new LeaderBoundStream<>(call, method.opener().open(call));
         });
     }
 
@@ -65,59 +65,59 @@ final class RequiredLeader {
         return consensus.leadership().leader().isPresent();
     }
 
-    private void join(Led<?, ?> stream) {
+    private void join(LeaderBoundStream<?, ?> stream) {
         synchronized (streams) {
             streams.add(stream);
-            if (!isLooking) {
-                isLooking = true;
-                nextLook.execute(this::look);
+            if (!isChecking) {
+                isChecking = true;
+                nextCheck.execute(this::checkLeader);
             }
         }
     }
 
-    private void leave(Led<?, ?> stream) {
+    private void leave(LeaderBoundStream<?, ?> stream) {
         synchronized (streams) {
             streams.remove(stream);
         }
     }
 
-    private void look() {
+    private void checkLeader() {
         boolean hasLeader = hasLeader();
-        List<Led<?, ?>> left = List.of();
+        List<LeaderBoundStream<?, ?>> toEnd = List.of();
         synchronized (streams) {
-            looksWithoutLeader = hasLeader ? 0 : looksWithoutLeader + 1;
-            if (looksWithoutLeader >= LOOKS) {
-                left = List.copyOf(streams);
+            checksWithoutLeader = hasLeader ? 0 : checksWithoutLeader + 1;
+            if (checksWithoutLeader >= MAX_FAILED_CHECKS) {
+                toEnd = List.copyOf(streams);
             }
-            isLooking = !streams.isEmpty();
-            if (isLooking) {
-                nextLook.execute(this::look);
+            isChecking = !streams.isEmpty();
+            if (isChecking) {
+                nextCheck.execute(this::checkLeader);
             }
         }
-        left.forEach(Led::end);
+        toEnd.forEach(LeaderBoundStream::end);
     }
 
     /** A stream that ends when the member has no leader. */
-    private final class Led<Q, R> implements BidiStream<Q, R> {
+    private final class LeaderBoundStream<Q, R> implements BidiStream<Q, R> {
         private final Call call;
         private final BidiStream<Q, R> stream;
-        private volatile boolean isOver;
+        private volatile boolean isEnded;
 
-        Led(Call call, BidiStream<Q, R> stream) {
+        LeaderBoundStream(Call call, BidiStream<Q, R> stream) {
             this.call = call;
             this.stream = stream;
-            this.isOver = !hasLeader();
+            this.isEnded = !hasLeader();
             join(this);
         }
 
         void end() {
-            isOver = true;
+            isEnded = true;
             call.wakeUp();
         }
 
         @Override
-        public boolean takesRequests() {
-            return !isOver && stream.takesRequests();
+        public boolean acceptsRequests() {
+            return !isEnded && stream.acceptsRequests();
         }
 
         @Override
@@ -132,7 +132,7 @@ final class RequiredLeader {
 
         @Override
         public Next<R> next() {
-            return isOver ? new Next.End<>(NO_LEADER) : stream.next();
+            return isEnded ? new Next.End<>(NO_LEADER) : stream.next();
         }
 
         @Override

@@ -20,7 +20,7 @@ import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3Leases;
 import io.e3fx.node.v3.V3Outcome;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.time.Instant;
@@ -76,28 +76,28 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     /**
      * Proposes a request and responds with its outcome.
      *
-     * @param answer builds the response message from the store's result and the header
+     * @param toMessage builds the response message from the store's result and the header
      */
     <R extends V3Response, M> void propose(
-            Call call, V3Request<R> request, Responder<M> responder, Answer<? super R, ? extends M> answer) {
+            Call call, V3Request<R> request, Responder<M> responder, ResponseMapper<? super R, ? extends M> toMessage) {
         propose(
                 call,
-                (caller, acceptedAt) -> new Command.OfV3<>(request, caller, acceptedAt),
+                (caller, acceptedAt) -> new Command.V3Operation<>(request, caller, acceptedAt),
                 responder,
-                (response, committed) -> answer.of(response, header(committed.applied(), response.revision())));
+                (response, committed) -> toMessage.of(response, header(committed.applied(), response.revision())));
     }
 
     /** Proposes an auth change, which requires root. */
-    <M> void change(Call call, V3AuthChange command, Responder<M> responder, Function<ResponseHeader, M> answer) {
+    <M> void change(Call call, V3AuthChange command, Responder<M> responder, Function<ResponseHeader, M> toMessage) {
         readAsClusterRoot(
                 call,
                 Consistency.LINEARIZABLE,
                 responder,
                 _ -> propose(
                         call,
-                        (caller, acceptedAt) -> new Command.OfV3Auth(command, caller, acceptedAt),
+                        (caller, acceptedAt) -> new Command.ChangeV3Auth(command, caller, acceptedAt),
                         responder,
-                        (done, committed) -> answer.apply(header(committed.applied(), done.revision()))));
+                        (done, committed) -> toMessage.apply(header(committed.applied(), done.revision()))));
     }
 
     /** Proposes a command on behalf of the caller, and responds once it has been applied. */
@@ -105,14 +105,14 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             Call call,
             Proposal<R> proposal,
             Responder<M> responder,
-            BiFunction<? super R, Committed<?>, ? extends M> answer) {
-        whenReady(responder, () -> stateThatKnows(call), applied -> {
+            BiFunction<? super R, Committed<?>, ? extends M> toMessage) {
+        whenReady(responder, () -> stateForToken(call), applied -> {
             Optional<Caller> caller = callers.caller(call, applied.state().v3Auth());
             // Keep requests that are certain to be rejected out of the log.
-            refusal(caller, new RequiredPermission.AnyUser(), applied.state())
+            rejection(caller, new RequiredPermission.AnyUser(), applied.state())
                     .ifPresentOrElse(
-                            why -> responder.refuse(Statuses.of(why)),
-                            () -> propose(caller.orElseThrow(), proposal, responder, answer));
+                            reason -> responder.reject(Statuses.of(reason)),
+                            () -> propose(caller.orElseThrow(), proposal, responder, toMessage));
         });
     }
 
@@ -121,14 +121,14 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             Caller caller,
             Proposal<R> proposal,
             Responder<M> responder,
-            BiFunction<? super R, Committed<?>, ? extends M> answer) {
+            BiFunction<? super R, Committed<?>, ? extends M> toMessage) {
         whenDone(
                 responder,
                 member.consensus().propose(proposal.by(caller, member.clock().instant())),
                 committed -> {
                     switch (committed.outcome()) {
-                        case V3Outcome.Answered<R>(R response) -> responder.send(answer.apply(response, committed));
-                        case V3Outcome.Refused<R>(var refusal) -> responder.refuse(Statuses.of(refusal));
+                        case V3Outcome.Succeeded<R>(R response) -> responder.send(toMessage.apply(response, committed));
+                        case V3Outcome.Rejected<R>(var rejection) -> responder.reject(Statuses.of(rejection));
                     }
                 });
     }
@@ -141,7 +141,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
 
     /** Converts the store's result into a response message. */
     @FunctionalInterface
-    interface Answer<R, M> {
+    interface ResponseMapper<R, M> {
         M of(R response, ResponseHeader header);
     }
 
@@ -159,10 +159,10 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 responder,
                 switch (consistency) {
                     case LINEARIZABLE -> member.consensus()::readBarrier;
-                    case SERIALIZABLE -> () -> stateThatKnows(call);
+                    case SERIALIZABLE -> () -> stateForToken(call);
                 },
-                applied -> refusal(call, required, applied.state())
-                        .ifPresentOrElse(why -> responder.refuse(Statuses.of(why)), () -> reader.accept(applied)));
+                applied -> rejection(call, required, applied.state())
+                        .ifPresentOrElse(reason -> responder.reject(Statuses.of(reason)), () -> reader.accept(applied)));
     }
 
     /** Like {@link #read}, but requires root. While only v2 has auth enabled, that means a v2 root user. */
@@ -187,8 +187,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             if (isRoot) {
                 granted.run();
             } else {
-                responder.refuse(new CallStatus(
-                        StatusCode.PERMISSION_DENIED, V3Refusal.PERMISSION_DENIED.text() + ": " + check.denial()));
+                responder.reject(new CallStatus(
+                        StatusCode.PERMISSION_DENIED, V3Rejection.PERMISSION_DENIED.text() + ": " + check.denial()));
             }
         });
     }
@@ -201,25 +201,25 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
      * Checks a permission, for streams that authorize each request. The future yields the rejection, if any, and is
      * usually already complete.
      */
-    CompletableFuture<Optional<CallStatus>> refusal(Call call, RequiredPermission required) {
-        return ready(() -> stateThatKnows(call))
-                .thenApply(applied -> refusal(call, required, applied.state()).map(Statuses::of))
+    CompletableFuture<Optional<CallStatus>> rejection(Call call, RequiredPermission required) {
+        return ready(() -> stateForToken(call))
+                .thenApply(applied -> rejection(call, required, applied.state()).map(Statuses::of))
                 .exceptionally(failure -> Optional.of(Statuses.of(failure)));
     }
 
-    private Optional<V3Refusal> refusal(Call call, RequiredPermission required, State state) {
-        return refusal(callers.caller(call, state.v3Auth()), required, state);
+    private Optional<V3Rejection> rejection(Call call, RequiredPermission required, State state) {
+        return rejection(callers.caller(call, state.v3Auth()), required, state);
     }
 
-    private static Optional<V3Refusal> refusal(Optional<Caller> caller, RequiredPermission required, State state) {
+    private static Optional<V3Rejection> rejection(Optional<Caller> caller, RequiredPermission required, State state) {
         V3Leases leases = state.v3().leases();
         return caller.isPresent()
-                ? state.v3Auth().refusal(caller.get(), required, leases)
-                : Optional.of(V3Refusal.INVALID_AUTH_TOKEN);
+                ? state.v3Auth().rejection(caller.get(), required, leases)
+                : Optional.of(V3Rejection.INVALID_AUTH_TOKEN);
     }
 
     /** Returns this member's state, after catching up if the call's token is newer than that state. */
-    private CompletableFuture<Applied> stateThatKnows(Call call) {
+    private CompletableFuture<Applied> stateForToken(Call call) {
         Applied applied = member.consensus().applied();
         return callers.isAhead(call, applied.state().v3Auth())
                 ? member.consensus().readBarrier()
@@ -238,8 +238,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
             }
 
             @Override
-            public void refuse(CallStatus status) {
-                responder.refuse(status);
+            public void reject(CallStatus status) {
+                responder.reject(status);
             }
         };
     }
@@ -249,7 +249,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 .propose(new Command.Barrier(member.clock().instant()))
                 .thenCompose(committed -> {
                     Applied applied = committed.applied();
-                    return applied.state().v3().keyspace().isSweepLeft()
+                    return applied.state().v3().keyspace().needsSweep()
                             ? sweep()
                             : CompletableFuture.completedFuture(applied);
                 });
@@ -258,40 +258,40 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     /**
      * Runs a cluster operation, without authorization, once this member is ready. Responds with an error if it fails.
      */
-    <T> void whenReady(Responder<?> responder, Question<T> question, Consumer<? super T> consumer) {
-        whenDone(responder, ready(question), consumer);
+    <T> void whenReady(Responder<?> responder, ClusterOperation<T> operation, Consumer<? super T> consumer) {
+        whenDone(responder, ready(operation), consumer);
     }
 
-    private <T> CompletableFuture<T> ready(Question<T> question) {
+    private <T> CompletableFuture<T> ready(ClusterOperation<T> operation) {
         return member.readiness().isReady() && store.isReady()
-                ? question.ask()
-                : member.readiness().await().thenCompose(_ -> store.await()).thenCompose(_ -> question.ask());
+                ? operation.start()
+                : member.readiness().await().thenCompose(_ -> store.await()).thenCompose(_ -> operation.start());
     }
 
     /**
      * Passes the future's result to {@code consumer}. Responds with an error if the future fails or the consumer
      * throws.
      */
-    static <T> void whenDone(Responder<?> responder, CompletableFuture<T> asked, Consumer<? super T> consumer) {
-        var _ = asked.handle((result, failure) -> {
+    static <T> void whenDone(Responder<?> responder, CompletableFuture<T> future, Consumer<? super T> consumer) {
+        var _ = future.handle((result, failure) -> {
                     if (failure == null) {
                         consumer.accept(result);
                     } else {
-                        responder.refuse(Statuses.of(failure));
+                        responder.reject(Statuses.of(failure));
                     }
                     return true;
                 })
                 .exceptionally(thrown -> {
                     LOG.error("a request handler failed", thrown);
-                    responder.refuse(new CallStatus(StatusCode.INTERNAL, "internal error"));
+                    responder.reject(new CallStatus(StatusCode.INTERNAL, "internal error"));
                     return false;
                 });
     }
 
     /** An asynchronous cluster operation. */
     @FunctionalInterface
-    interface Question<T> {
+    interface ClusterOperation<T> {
         /** Starts the operation. Must not block. */
-        CompletableFuture<T> ask();
+        CompletableFuture<T> start();
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.node.api.v3;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.e3fx.messages.SnapshotResponse;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Responder;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Streams one immutable state as an etcd snapshot, without blocking writes. Each part is encoded on the pool after the
  * previous one has been consumed. As in etcd, the last response is the SHA-256.
  */
-final class SnapshotSender implements AnswerStream<SnapshotResponse>, Responder<Applied> {
+final class SnapshotSender implements ResponseStream<SnapshotResponse>, Responder<Applied> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
     private static final int PART_BYTES = 32 << 10;
 
@@ -53,14 +53,14 @@ final class SnapshotSender implements AnswerStream<SnapshotResponse>, Responder<
     }
 
     @Override
-    public void refuse(CallStatus status) {
+    public void reject(CallStatus status) {
         offer(new Next.End<>(status));
     }
 
     @Override
     public Next<SnapshotResponse> next() {
         Next<SnapshotResponse> next = ready.getAndSet(new Next.Nothing<>());
-        if (next instanceof Next.Answer) {
+        if (next instanceof Next.Response) {
             encode(this::part);
         }
         return next;
@@ -77,7 +77,7 @@ final class SnapshotSender implements AnswerStream<SnapshotResponse>, Responder<
         remainingBytes = Math.max(0, remainingBytes - blob.size());
         return blob.isEmpty()
                 ? new Next.End<>(CallStatus.OK)
-                : new Next.Answer<>(SnapshotResponse.newBuilder()
+                : new Next.Response<>(SnapshotResponse.newBuilder()
                         .setRemainingBytes(remainingBytes)
                         .setBlob(blob)
                         .build());
@@ -93,7 +93,7 @@ final class SnapshotSender implements AnswerStream<SnapshotResponse>, Responder<
                 offer(step.run());
             } catch (IOException | RuntimeException e) {
                 LOG.error("cannot encode a snapshot", e);
-                refuse(new CallStatus(StatusCode.INTERNAL, "etcdserver: cannot encode the snapshot"));
+                reject(new CallStatus(StatusCode.INTERNAL, "etcdserver: cannot encode the snapshot"));
             }
         });
     }

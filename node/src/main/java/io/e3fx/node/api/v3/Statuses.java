@@ -4,7 +4,7 @@ import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.CommitUnknownException;
 import io.e3fx.node.machine.NotCommittedException;
-import io.e3fx.node.v3.V3Refusal;
+import io.e3fx.node.v3.V3Rejection;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,8 +29,8 @@ final class Statuses {
     private Statuses() {}
 
     /** Returns the status for a request that the store rejected. */
-    static CallStatus of(V3Refusal refusal) {
-        StatusCode code = switch (refusal) {
+    static CallStatus of(V3Rejection rejection) {
+        StatusCode code = switch (rejection) {
             case KEY_NOT_PROVIDED,
                     KEY_NOT_FOUND,
                     VALUE_PROVIDED,
@@ -61,7 +61,7 @@ final class Statuses {
             case NO_SPACE -> StatusCode.RESOURCE_EXHAUSTED;
             case CORRUPT -> StatusCode.DATA_LOSS;
         };
-        return new CallStatus(code, refusal.text());
+        return new CallStatus(code, rejection.text());
     }
 
     /** Returns the status for a request that was not committed or whose outcome is unknown. */

@@ -37,10 +37,10 @@ public final class StoreFeed implements StateListener {
     /**
      * Creates a feed whose store is not ready yet.
      *
-     * @param patience the maximum time that a request waits for the v3 store to become available
+     * @param timeout the maximum time that a request waits for the v3 store to become available
      */
-    public StoreFeed(Duration patience) {
-        this.store = new Readiness(patience);
+    public StoreFeed(Duration timeout) {
+        this.store = new Readiness(timeout);
     }
 
     /** Becomes ready once the cluster's data has a v3 store, which requires {@link DataFormat#TWO} or later. */
@@ -100,9 +100,9 @@ public final class StoreFeed implements StateListener {
     public void changed(Applied applied, Changes changes) {
         tokens.add(changes.logins(), applied.raftIndex());
         Keyspace keyspace = applied.state().v3().keyspace();
-        look(applied, woken -> {
+        advance(applied, woken -> {
             for (KeyValue change : keyspace.changes(revision + 1)) {
-                watchers.forEach(change.key(), watcher -> tell(watcher, change.modRevision(), woken));
+                watchers.forEach(change.key(), watcher -> notifyWatcher(watcher, change.modRevision(), woken));
             }
         });
     }
@@ -110,19 +110,19 @@ public final class StoreFeed implements StateListener {
     /** Notifies all watchers, because the individual changes may already be compacted. */
     @Override
     public void replaced(Applied applied) {
-        look(applied, woken -> {
+        advance(applied, woken -> {
             long first = revision + 1;
-            watchers.forEach(watcher -> tell(watcher, Math.max(first, watcher.next()), woken));
+            watchers.forEach(watcher -> notifyWatcher(watcher, Math.max(first, watcher.next()), woken));
         });
     }
 
-    private static void tell(Watcher watcher, long changedAt, List<Watcher> woken) {
+    private static void notifyWatcher(Watcher watcher, long changedAt, List<Watcher> woken) {
         if (watcher.changed(changedAt)) {
             woken.add(watcher);
         }
     }
 
-    private void look(Applied applied, Consumer<List<Watcher>> teller) {
+    private void advance(Applied applied, Consumer<List<Watcher>> notifier) {
         if (!store.isReady() && applied.state().format() != DataFormat.ONE) {
             store.ready();
         }
@@ -135,7 +135,7 @@ public final class StoreFeed implements StateListener {
         }
         List<Watcher> woken = new ArrayList<>();
         synchronized (watchers) {
-            teller.accept(woken);
+            notifier.accept(woken);
             revision = now;
         }
         woken.forEach(Watcher::wakeUp);

@@ -39,7 +39,7 @@ public final class V3Api {
             AuthSettings auth) {
         ServiceContext context =
                 new ServiceContext(member, feed.store(), new Callers(feed.tokens(), member.clock(), auth));
-        RequiredLeader leader = new RequiredLeader(member.consensus(), watching.leaderPatience());
+        RequiredLeader leader = new RequiredLeader(member.consensus(), watching.noLeaderTimeout());
         LockWait.Waiting waiting = new LockWait.Waiting(new LockSteps(context), feed);
         List<Rpc<?, ?>> methods = new ArrayList<>();
         methods.addAll(new KvService(context, limits).methods());

@@ -7,10 +7,10 @@ import java.time.Duration;
  *
  * @param progressInterval {@code --experimental-watch-progress-notify-interval}: the idle time after which a watcher
  *     gets a progress notification, if it requested them
- * @param leaderPatience the time without a leader after which streams that require one are ended; three election
+ * @param noLeaderTimeout the time without a leader after which streams that require one are ended; three election
  *     timeouts, as in etcd
  */
-public record WatchSettings(Duration progressInterval, Duration leaderPatience) {
+public record WatchSettings(Duration progressInterval, Duration noLeaderTimeout) {
     /** etcd's defaults. */
     public static final WatchSettings DEFAULT = new WatchSettings(Duration.ofMinutes(10), Duration.ofSeconds(3));
 }

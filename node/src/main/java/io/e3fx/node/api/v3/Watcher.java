@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class Watcher {
     private static final long NOTHING = Long.MAX_VALUE;
 
-    private final ReadyWatchers line;
+    private final ReadyWatchers readyQueue;
     private final EventReader reader;
     private final long id;
     private final KeyRange keys;
-    private final WatchCreateRequest wishes;
+    private final WatchCreateRequest request;
 
     /** The first revision since the last read that may have changed the watched keys. */
     private final AtomicLong unread = new AtomicLong(NOTHING);
@@ -43,18 +43,18 @@ final class Watcher {
      * @param revision the current revision
      */
     Watcher(
-            ReadyWatchers line,
+            ReadyWatchers readyQueue,
             EventReader reader,
             long id,
             KeyRange keys,
-            WatchCreateRequest wishes,
+            WatchCreateRequest request,
             long start,
             long revision) {
-        this.line = line;
+        this.readyQueue = readyQueue;
         this.reader = reader;
         this.id = id;
         this.keys = keys;
-        this.wishes = wishes;
+        this.request = request;
         this.next = start;
         this.catchesUp = start <= revision;
     }
@@ -68,8 +68,8 @@ final class Watcher {
     }
 
     /** Returns whether the client accepts fragmented responses. */
-    boolean takesParts() {
-        return wishes.getFragment();
+    boolean acceptsFragments() {
+        return request.getFragment();
     }
 
     /** Returns the next revision to read. */
@@ -87,14 +87,14 @@ final class Watcher {
         }
         boolean isFirst = unread.getAndAccumulate(atRevision, Math::min) == NOTHING;
         if (isFirst) {
-            line.add(this);
+            readyQueue.add(this);
         }
         return isFirst;
     }
 
     /** Wakes this watcher's stream. */
     void wakeUp() {
-        line.wakeUp();
+        readyQueue.wakeUp();
     }
 
     /** Returns the revision up to which all events have been read. */
@@ -107,15 +107,15 @@ final class Watcher {
      * events in that interval.
      */
     boolean isProgressDue() {
-        owesProgress = isSilent && wishes.getProgressNotify();
+        owesProgress = isSilent && request.getProgressNotify();
         isSilent = true;
         return owesProgress;
     }
 
     /** The result of a read. */
-    sealed interface News {
+    sealed interface Update {
         /** Nothing to send. */
-        record None() implements News {}
+        record None() implements Update {}
 
         /**
          * Changes to the watched keys.
@@ -125,10 +125,10 @@ final class Watcher {
          * @param encoded see {@link EventReader.Read}
          */
         record Events(
-                List<Event> events, long revision, @Nullable ByteString encoded) implements News {}
+                List<Event> events, long revision, @Nullable ByteString encoded) implements Update {}
 
         /** The next revision to read has been compacted. */
-        record Compacted(long revision) implements News {}
+        record Compacted(long revision) implements Update {}
     }
 
     /**
@@ -137,15 +137,15 @@ final class Watcher {
      * @param announced the revision up to which {@link #changed} has already been called for all changes
      * @param store supplies the latest state
      */
-    News read(long announced, Supplier<Keyspace> store) {
+    Update read(long announced, Supplier<Keyspace> store) {
         // Clear unread before getting the state, so that a change missing from that state is announced again.
         long from = Math.max(next, unread.getAndSet(NOTHING));
         Keyspace keyspace = store.get();
         if (from <= keyspace.revision()) {
             if (from < keyspace.compactedRevision()) {
-                return new News.Compacted(keyspace.compactedRevision());
+                return new Update.Compacted(keyspace.compactedRevision());
             }
-            News.Events read = read(keyspace, from);
+            Update.Events read = read(keyspace, from);
             if (!read.events().isEmpty()) {
                 isSilent = false;
                 owesProgress = false;
@@ -154,23 +154,23 @@ final class Watcher {
         }
         if (owesProgress) {
             owesProgress = false;
-            return new News.Events(List.of(), announced, null);
+            return new Update.Events(List.of(), announced, null);
         }
-        return new News.None();
+        return new Update.None();
     }
 
-    private News.Events read(Keyspace keyspace, long from) {
+    private Update.Events read(Keyspace keyspace, long from) {
         long revision = keyspace.revision();
         catchesUp |= revision - from >= EventReader.MAX_REVISIONS;
         EventReader.Read read = reader.read(
                 keyspace,
-                new EventReader.Question(keys, wishes.getFiltersList(), wishes.getPrevKv(), from, revision, catchesUp));
+                new EventReader.Query(keys, request.getFiltersList(), request.getPrevKv(), from, revision, catchesUp));
         long seen = catchesUp ? read.next() - 1 : read.newest();
         next = read.next();
         catchesUp &= next <= revision;
         if (next <= revision) {
             changed(next);
         }
-        return new News.Events(read.events(), seen, read.encoded());
+        return new Update.Events(read.events(), seen, read.encoded());
     }
 }

@@ -45,16 +45,16 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     /**
      * A create request that awaits authorization.
      *
-     * @param refusal yields an error if permission is denied or cannot be checked; usually already complete
+     * @param rejection yields an error if permission is denied or cannot be checked; usually already complete
      */
-    private record Wish(WatchCreateRequest request, KeyRange keys, CompletableFuture<Optional<CallStatus>> refusal) {}
+    private record PendingCreate(WatchCreateRequest request, KeyRange keys, CompletableFuture<Optional<CallStatus>> rejection) {}
 
     private final Call call;
     private final ServiceContext context;
     private final StoreFeed feed;
     private final Duration progressInterval;
 
-    private final ReadyWatchers line;
+    private final ReadyWatchers readyQueue;
     private volatile boolean isProgressDue;
 
     private final Map<Long, Watcher> watchers = new HashMap<>();
@@ -63,7 +63,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     /** The header of the last response, reused by watchers at the same revision. */
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
 
-    private Optional<Wish> wish = Optional.empty();
+    private Optional<PendingCreate> pendingCreate = Optional.empty();
 
     /** The pending response to a create or cancel request, sent before any further events. */
     private Optional<Message> due = Optional.empty();
@@ -75,37 +75,37 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     private Optional<SoftReference<WatchFragmenter>> fragments = Optional.empty();
 
     /** The revision at the time of a pending progress request. */
-    private OptionalLong progressAsked = OptionalLong.empty();
+    private OptionalLong progressRequestedAt = OptionalLong.empty();
 
     /** The number of watchers to serve before checking again whether all have reached that revision. */
-    private int watchersBeforeLook;
+    private int watchersUntilCheck;
 
     private Optional<CompletableFuture<Void>> timer = Optional.empty();
 
     WatcherStream(Call call, ServiceContext context, StoreFeed feed, Duration progressInterval) {
         this.call = call;
-        this.line = new ReadyWatchers(call);
+        this.readyQueue = new ReadyWatchers(call);
         this.context = context;
         this.feed = feed;
         this.progressInterval = progressInterval;
     }
 
     @Override
-    public boolean takesRequests() {
-        return due.isEmpty() && fragments.isEmpty() && wish.isEmpty();
+    public boolean acceptsRequests() {
+        return due.isEmpty() && fragments.isEmpty() && pendingCreate.isEmpty();
     }
 
     @Override
     public void receive(WatchRequest request) {
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> ask(request.getCreateRequest());
+            case CREATE_REQUEST -> authorize(request.getCreateRequest());
             case CANCEL_REQUEST ->
                 due = Optional.ofNullable(
                                 watchers.get(request.getCancelRequest().getWatchId()))
                         .map(this::cancel);
             case PROGRESS_REQUEST -> {
-                progressAsked = OptionalLong.of(feed.revision());
-                watchersBeforeLook = 0;
+                progressRequestedAt = OptionalLong.of(feed.revision());
+                watchersUntilCheck = 0;
             }
             case REQUESTUNION_NOT_SET -> {}
         }
@@ -115,30 +115,30 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     @Override
     public void receivedAll() {}
 
-    private void ask(WatchCreateRequest request) {
+    private void authorize(WatchCreateRequest request) {
         ByteString key = KvMessages.bytes(request.getKey());
         KeyRange keys = new KeyRange(key.isEmpty() ? LOWEST_KEY : key, KvMessages.bytes(request.getRangeEnd()));
-        CompletableFuture<Optional<CallStatus>> refusal =
-                context.refusal(call, new RequiredPermission.Keys(V3Permission.Type.READ, keys));
-        wish = Optional.of(new Wish(request, keys, refusal));
-        if (!refusal.isDone()) {
-            var _ = refusal.thenRun(call::wakeUp);
+        CompletableFuture<Optional<CallStatus>> rejection =
+                context.rejection(call, new RequiredPermission.Keys(V3Permission.Type.READ, keys));
+        pendingCreate = Optional.of(new PendingCreate(request, keys, rejection));
+        if (!rejection.isDone()) {
+            var _ = rejection.thenRun(call::wakeUp);
         }
     }
 
     private WatchResponse create(WatchCreateRequest request, KeyRange keys, Optional<CallStatus> forbidden) {
         long revision = keyspace().revision();
-        Optional<String> refusal = forbidden.map(CallStatus::inGo).or(() -> refusal(request, keys));
-        if (refusal.isPresent()) {
-            return answer(NO_ID, revision)
+        Optional<String> rejection = forbidden.map(CallStatus::toGoString).or(() -> rejection(request, keys));
+        if (rejection.isPresent()) {
+            return response(NO_ID, revision)
                     .setCreated(true)
                     .setCanceled(true)
-                    .setCancelReason(refusal.get())
+                    .setCancelReason(rejection.get())
                     .build();
         }
         long id = request.getWatchId() == 0 ? freeId() : request.getWatchId();
         long start = request.getStartRevision() == 0 ? revision + 1 : request.getStartRevision();
-        Watcher watcher = new Watcher(line, feed.reader(), id, keys, request, start, revision);
+        Watcher watcher = new Watcher(readyQueue, feed.reader(), id, keys, request, start, revision);
         watchers.put(id, watcher);
         if (feed.join(watcher) >= start) {
             watcher.changed(start);
@@ -146,11 +146,11 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         if (request.getProgressNotify() && timer.isEmpty()) {
             startTimer();
         }
-        return answer(id, revision).setCreated(true).build();
+        return response(id, revision).setCreated(true).build();
     }
 
     /** Returns etcd's error message if the watcher cannot be created. */
-    private Optional<String> refusal(WatchCreateRequest request, KeyRange keys) {
+    private Optional<String> rejection(WatchCreateRequest request, KeyRange keys) {
         if (request.getStartRevision() < 0) {
             return Optional.of("mvcc: required revision has been compacted");
         }
@@ -172,7 +172,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
 
     private WatchResponse cancel(Watcher watcher) {
         remove(watcher);
-        return answer(watcher.id(), keyspace().revision()).setCanceled(true).build();
+        return response(watcher.id(), keyspace().revision()).setCanceled(true).build();
     }
 
     private void remove(Watcher watcher) {
@@ -186,57 +186,57 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         var _ = started.completeOnTimeout(null, progressInterval.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(() -> {
                     isProgressDue = true;
-                    line.wakeUp();
+                    readyQueue.wakeUp();
                 });
     }
 
     @Override
     public Next<Message> next() {
-        line.awake();
+        readyQueue.awake();
         if (fragments.isPresent()) {
             WatchFragmenter rest = fragments.get().get();
-            return rest == null ? new Next.End<>(FRAGMENTS_DROPPED) : new Next.Answer<>(nextFragment(rest));
+            return rest == null ? new Next.End<>(FRAGMENTS_DROPPED) : new Next.Response<>(nextFragment(rest));
         }
-        if (due.isEmpty() && wish.isPresent() && wish.get().refusal().isDone()) {
-            Wish asked = wish.get();
-            wish = Optional.empty();
-            Optional<CallStatus> refusal = asked.refusal().join();
-            if (refusal.isPresent() && refusal.get().code() == StatusCode.UNAVAILABLE) {
-                return new Next.End<>(refusal.get());
+        if (due.isEmpty() && pendingCreate.isPresent() && pendingCreate.get().rejection().isDone()) {
+            PendingCreate pending = pendingCreate.get();
+            pendingCreate = Optional.empty();
+            Optional<CallStatus> rejection = pending.rejection().join();
+            if (rejection.isPresent() && rejection.get().code() == StatusCode.UNAVAILABLE) {
+                return new Next.End<>(rejection.get());
             }
-            due = Optional.of(create(asked.request(), asked.keys(), refusal));
+            due = Optional.of(create(pending.request(), pending.keys(), rejection));
         }
         if (isProgressDue) {
             isProgressDue = false;
             startTimer();
-            watchers.values().stream().filter(Watcher::isProgressDue).forEach(line::add);
+            watchers.values().stream().filter(Watcher::isProgressDue).forEach(readyQueue::add);
         }
-        Optional<Message> answer = due.isPresent() ? due : news();
+        Optional<Message> response = due.isPresent() ? due : update();
         due = Optional.empty();
-        return answer.<Next<Message>>map(Next.Answer::new).orElseGet(Next.Nothing::new);
+        return response.<Next<Message>>map(Next.Response::new).orElseGet(Next.Nothing::new);
     }
 
     /**
      * Returns the response of the next ready watcher, or a requested progress response once all watchers have caught
      * up.
      */
-    private Optional<Message> news() {
+    private Optional<Message> update() {
         while (true) {
-            if (progressAsked.isPresent() && watchersBeforeLook-- == 0) {
+            if (progressRequestedAt.isPresent() && watchersUntilCheck-- == 0) {
                 long seen = seenByAll();
-                if (seen >= progressAsked.getAsLong()) {
-                    progressAsked = OptionalLong.empty();
-                    return Optional.of(answer(NO_ID, seen).build());
+                if (seen >= progressRequestedAt.getAsLong()) {
+                    progressRequestedAt = OptionalLong.empty();
+                    return Optional.of(response(NO_ID, seen).build());
                 }
-                watchersBeforeLook = line.size();
+                watchersUntilCheck = readyQueue.size();
             }
-            Watcher watcher = line.poll();
+            Watcher watcher = readyQueue.poll();
             if (watcher == null) {
                 return Optional.empty();
             }
-            Optional<Message> answer = watchers.get(watcher.id()) == watcher ? news(watcher) : Optional.empty();
-            if (answer.isPresent()) {
-                return answer;
+            Optional<Message> response = watchers.get(watcher.id()) == watcher ? update(watcher) : Optional.empty();
+            if (response.isPresent()) {
+                return response;
             }
         }
     }
@@ -248,13 +248,13 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         return watchers.values().stream().mapToLong(Watcher::seen).reduce(announced, Math::min);
     }
 
-    private Optional<Message> news(Watcher watcher) {
+    private Optional<Message> update(Watcher watcher) {
         return switch (watcher.read(feed.revision(), this::keyspace)) {
-            case Watcher.News.None() -> Optional.empty();
-            case Watcher.News.Events news -> Optional.of(withEvents(watcher, news));
-            case Watcher.News.Compacted(long revision) -> {
+            case Watcher.Update.None() -> Optional.empty();
+            case Watcher.Update.Events update -> Optional.of(withEvents(watcher, update));
+            case Watcher.Update.Compacted(long revision) -> {
                 remove(watcher);
-                yield Optional.of(answer(watcher.id(), 0)
+                yield Optional.of(response(watcher.id(), 0)
                         .setCanceled(true)
                         .setCompactRevision(revision)
                         .build());
@@ -262,15 +262,15 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         };
     }
 
-    private Message withEvents(Watcher watcher, Watcher.News.Events news) {
-        WatchResponse.Builder answer = answer(watcher.id(), news.revision());
-        List<Event> events = news.events();
-        if (watcher.takesParts()) {
-            return nextFragment(new WatchFragmenter(answer.build(), events));
+    private Message withEvents(Watcher watcher, Watcher.Update.Events update) {
+        WatchResponse.Builder response = response(watcher.id(), update.revision());
+        List<Event> events = update.events();
+        if (watcher.acceptsFragments()) {
+            return nextFragment(new WatchFragmenter(response.build(), events));
         }
-        return events instanceof LazyList || news.encoded() != null
-                ? new LazyMessage(answer.build(), WatchResponse.EVENTS_FIELD_NUMBER, events, news.encoded())
-                : answer.addAllEvents(events).build();
+        return events instanceof LazyList || update.encoded() != null
+                ? new LazyMessage(response.build(), WatchResponse.EVENTS_FIELD_NUMBER, events, update.encoded())
+                : response.addAllEvents(events).build();
     }
 
     private WatchResponse nextFragment(WatchFragmenter rest) {
@@ -279,7 +279,7 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
         return fragment;
     }
 
-    private WatchResponse.Builder answer(long watchId, long revision) {
+    private WatchResponse.Builder response(long watchId, long revision) {
         Applied applied = applied();
         if (header.getRevision() != revision
                 || header.getRaftTerm() != applied.raftTerm()

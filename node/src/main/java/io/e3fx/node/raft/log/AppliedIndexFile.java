@@ -72,7 +72,7 @@ public final class AppliedIndexFile implements Closeable {
     /** Durably forgets the index, before a snapshot replaces the log. */
     public synchronized void reset() throws IOException {
         write(RaftLog.INVALID_LOG_INDEX);
-        AtomicFile.force(path);
+        AtomicFile.sync(path);
     }
 
     private void write(long index) throws IOException {

@@ -21,7 +21,7 @@ final class ConfigurationEntries {
      * @param request must contain at least one entry
      * @param configurationIndex the Raft index of the follower's configuration
      */
-    static boolean concerns(AppendEntriesRequestProto request, long configurationIndex) {
+    static boolean needsRewrite(AppendEntriesRequestProto request, long configurationIndex) {
         return configurationIndex >= request.getEntries(0).getIndex()
                 || request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry);
     }

@@ -29,11 +29,11 @@ final class IncomingSnapshots {
     }
 
     /** Syncs the received files to disk. */
-    static void force(Path folder) throws IOException {
+    static void sync(Path folder) throws IOException {
         for (Path transfer : transfers(folder)) {
             try (Stream<Path> files = Files.walk(transfer)) {
                 for (Path file : files.toList()) {
-                    AtomicFile.force(file);
+                    AtomicFile.sync(file);
                 }
             }
         }

@@ -118,7 +118,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
             if (file.lastIndex().orElse(Long.MAX_VALUE) >= snapshotIndex) {
                 OptionalLong entries = RaftLogTail.entries(file.path());
                 if (entries.isEmpty()) {
-                    throw new IOException(damage().orElseThrow());
+                    throw new IOException(corruption().orElseThrow());
                 }
                 lastIndex = file.firstIndex() + entries.getAsLong() - 1;
             }
@@ -141,7 +141,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         for (LogFile file : all) {
             Files.delete(file.path()); // Oldest first, so that a crash leaves no gap.
         }
-        AtomicFile.force(all.getFirst().path().resolveSibling("."));
+        AtomicFile.sync(all.getFirst().path().resolveSibling("."));
         return true;
     }
 
@@ -151,9 +151,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
      * @throws IOException with a one-line message if the log is corrupt
      */
     public <T> T fold(T initial, int maxEntryBytes, BiFunction<T, LogEntryProto, T> step) throws IOException {
-        Optional<String> damage = damage();
-        if (damage.isPresent()) {
-            throw new IOException(damage.get());
+        Optional<String> corruption = corruption();
+        if (corruption.isPresent()) {
+            throw new IOException(corruption.get());
         }
         T result = initial;
         for (LogFile file : all) {
@@ -176,9 +176,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
     }
 
     /** Returns a one-line message that locates the first corruption, or empty if all segments are intact. */
-    public Optional<String> damage() throws IOException {
+    public Optional<String> corruption() throws IOException {
         for (LogFile file : all) {
-            OptionalLong position = RaftLogTail.damage(file.path());
+            OptionalLong position = RaftLogTail.corruption(file.path());
             if (position.isPresent()) {
                 return Optional.of("the Raft log is corrupt: " + file.path() + " at byte " + position.getAsLong()
                         + ". Restore the data directory, or remove the member and add it again with an empty one");

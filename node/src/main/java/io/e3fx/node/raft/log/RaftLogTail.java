@@ -19,7 +19,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  * <p>Ratis preallocates segments with zeros. It treats a partially written last record as corruption, so the member
  * could never start again. Such a record was never synced or acknowledged, and can be truncated. A record counts as
  * torn in two cases: its checksum and everything after it are zeros; or, because disks reorder writes, it contains an
- * all-zero sector (etcd's test) and no valid record follows. Anything else is corruption, which {@link #damage}
+ * all-zero sector (etcd's test) and no valid record follows. Anything else is corruption, which {@link #corruption}
  * locates.
  */
 final class RaftLogTail {
@@ -70,15 +70,15 @@ final class RaftLogTail {
             }
             file.force(true);
         }
-        AtomicFile.force(open.get().resolveSibling("."));
+        AtomicFile.sync(open.get().resolveSibling("."));
         return cut;
     }
 
     /** Returns the offset of the first invalid record, or empty if the segment is intact. */
-    static OptionalLong damage(Path path) throws IOException {
+    static OptionalLong corruption(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
-            return content.damagedAt().isPresent() ? content.damagedAt() : content.unfinishedAt();
+            return content.corruptAt().isPresent() ? content.corruptAt() : content.unfinishedAt();
         }
     }
 
@@ -93,7 +93,7 @@ final class RaftLogTail {
     static OptionalLong entries(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
-            return content.damagedAt().isPresent() ? OptionalLong.empty() : OptionalLong.of(content.records());
+            return content.corruptAt().isPresent() ? OptionalLong.empty() : OptionalLong.of(content.records());
         }
     }
 
@@ -119,13 +119,13 @@ final class RaftLogTail {
      * @param records the number of leading valid records
      * @param lastAt the offset of the last of these records
      * @param unfinishedAt the offset of a torn record at the end of the file
-     * @param damagedAt the offset of a corrupt record
+     * @param corruptAt the offset of a corrupt record
      */
-    private record Content(long records, OptionalLong lastAt, OptionalLong unfinishedAt, OptionalLong damagedAt) {
+    private record Content(long records, OptionalLong lastAt, OptionalLong unfinishedAt, OptionalLong corruptAt) {
         static final Content EMPTY = new Content(0, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
 
         Content withRecord(long position) {
-            return new Content(records + 1, OptionalLong.of(position), unfinishedAt, damagedAt);
+            return new Content(records + 1, OptionalLong.of(position), unfinishedAt, corruptAt);
         }
 
         /** Returns a copy that ends with a torn or corrupt record at {@code position}. */
@@ -155,7 +155,7 @@ final class RaftLogTail {
             if (end <= checksumAt) {
                 return content.stoppedAt(position, true);
             }
-            if (!isWhole(position, length.getAsLong())) {
+            if (!hasValidChecksum(position, length.getAsLong())) {
                 return content.stoppedAt(position, hasHole(position));
             }
             content = content.withRecord(position);
@@ -180,7 +180,7 @@ final class RaftLogTail {
         return OptionalLong.empty();
     }
 
-    private boolean isWhole(long position, long length) throws IOException {
+    private boolean hasValidChecksum(long position, long length) throws IOException {
         CRC32C checksum = new CRC32C();
         checksum.update(read(position, Math.toIntExact(length)));
         ByteBuffer expected = read(position + length, CHECKSUM_BYTES);
@@ -192,20 +192,20 @@ final class RaftLogTail {
         long sector = (position + SECTOR_BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
         while (sector + SECTOR_BYTES <= end) {
             if (read(sector, SECTOR_BYTES).mismatch(ByteBuffer.allocate(SECTOR_BYTES)) < 0) {
-                return !hasRecordBehind(position);
+                return !hasRecordAfter(position);
             }
             sector += SECTOR_BYTES;
         }
         return false;
     }
 
-    private boolean hasRecordBehind(long position) throws IOException {
+    private boolean hasRecordAfter(long position) throws IOException {
         for (long next = position + 1; next + CHECKSUM_BYTES < end; next++) {
             OptionalLong length = lengthAt(next);
             if (length.isPresent()
                     && next + length.getAsLong() + CHECKSUM_BYTES <= end
                     && beginsAsEntry(next)
-                    && isWhole(next, length.getAsLong())) {
+                    && hasValidChecksum(next, length.getAsLong())) {
                 return true;
             }
         }
@@ -230,8 +230,8 @@ final class RaftLogTail {
 
     /** Reads up to {@code length} bytes. The buffer is valid until the next call. */
     private ByteBuffer read(long position, int length) throws IOException {
-        boolean isThere = windowAt <= position && position + length <= windowAt + window.limit();
-        if (!isThere) {
+        boolean isBuffered = windowAt <= position && position + length <= windowAt + window.limit();
+        if (!isBuffered) {
             fill(position, length);
         }
         int from = (int) (position - windowAt);

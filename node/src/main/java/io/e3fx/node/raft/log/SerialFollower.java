@@ -47,11 +47,11 @@ public final class SerialFollower extends ForwardingServer {
      * A disk that takes longer than this to sync is considered failed. The timeout is generous because a late response
      * is harmless.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofMillis(10);
 
-    private final Duration patience;
+    private final Duration syncTimeout;
     private final Lock oneAtATime = new ReentrantLock();
 
     /** The appends awaiting a response; bounded by the leader's in-flight limit per connection. */
@@ -72,13 +72,13 @@ public final class SerialFollower extends ForwardingServer {
 
     /** Wraps a server; all other calls go to it unchanged. */
     public SerialFollower(RaftServer server) {
-        this(server, PATIENCE);
+        this(server, SYNC_TIMEOUT);
     }
 
     /** Wraps a server with a custom timeout for syncing entries. */
-    SerialFollower(RaftServer server, Duration patience) {
+    SerialFollower(RaftServer server, Duration syncTimeout) {
         super(server);
-        this.patience = patience;
+        this.syncTimeout = syncTimeout;
     }
 
     /** Grants a vote only after it is durable; see {@link TermFile}. */
@@ -88,7 +88,7 @@ public final class SerialFollower extends ForwardingServer {
         try {
             RequestVoteReplyProto reply = super.requestVote(request);
             if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
-                TermFile.of(division(request.getServerRequest())).force();
+                TermFile.of(division(request.getServerRequest())).sync();
             }
             return reply;
         } finally {
@@ -107,7 +107,7 @@ public final class SerialFollower extends ForwardingServer {
         RaftServer.Division division = division(request.getServerRequest());
         await(newest.handle((_, _) -> true), division.getInfo()::isCandidate, "the log is not synced to disk");
         if (!request.getPreVote()) {
-            TermFile.of(division).force();
+            TermFile.of(division).sync();
         }
     }
 
@@ -135,23 +135,23 @@ public final class SerialFollower extends ForwardingServer {
             boolean truncates = ConfigurationEntries.truncates(request, log);
             CompletableFuture<AppendEntriesReplyProto> own =
                     appendTo(division, withCommitOfSent(request)).thenApply(SerialFollower::withNextIndex);
-            CompletableFuture<AppendEntriesReplyProto> answer = new CompletableFuture<>();
+            CompletableFuture<AppendEntriesReplyProto> response = new CompletableFuture<>();
             Object key = new Object();
-            open.put(key, answer);
-            var _ = answer.whenComplete((_, _) -> open.remove(key));
+            open.put(key, response);
+            var _ = response.whenComplete((_, _) -> open.remove(key));
             var _ = own.thenCombine(newest.isDone() ? own : newest, (reply, _) -> reply)
                     .whenComplete((reply, failure) -> {
                         if (failure == null) {
-                            complete(answer, reply, log, end());
+                            complete(response, reply, log, end());
                         } else {
-                            answer.completeExceptionally(failure);
+                            response.completeExceptionally(failure);
                         }
                     });
-            newest = answer;
+            newest = response;
             if (truncates) {
-                truncation = answer;
+                truncation = response;
             }
-            return answer;
+            return response;
         } finally {
             oneAtATime.unlock();
         }
@@ -160,7 +160,7 @@ public final class SerialFollower extends ForwardingServer {
     private CompletableFuture<AppendEntriesReplyProto> appendTo(
             RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
         long configurationIndex = division.getRaftConf().getLogEntryIndex();
-        if (!ConfigurationEntries.concerns(request, configurationIndex)) {
+        if (!ConfigurationEntries.needsRewrite(request, configurationIndex)) {
             return super.appendEntriesAsync(request);
         }
         RaftLog log = division.getRaftLog();
@@ -183,10 +183,10 @@ public final class SerialFollower extends ForwardingServer {
      * request.
      */
     private static AppendEntriesReplyProto acknowledging(AppendEntriesReplyProto reply, long last) {
-        AppendEntriesReplyProto.Builder answer = reply.toBuilder().setIsHearbeat(false);
+        AppendEntriesReplyProto.Builder response = reply.toBuilder().setIsHearbeat(false);
         return reply.getResult() == AppendResult.SUCCESS
-                ? answer.setMatchIndex(last).setNextIndex(last + 1).build()
-                : answer.build();
+                ? response.setMatchIndex(last).setNextIndex(last + 1).build()
+                : response.build();
     }
 
     private static AppendEntriesRequestProto withoutCommit(AppendEntriesRequestProto request) {
@@ -230,12 +230,12 @@ public final class SerialFollower extends ForwardingServer {
         try {
             learnCommitted(request);
             if (request.hasSnapshotChunk() && request.getSnapshotChunk().getRequestIndex() == 0) {
-                IncomingSnapshots.deleteBroken(arriving(request.getServerRequest()));
+                IncomingSnapshots.deleteBroken(incomingDirectory(request.getServerRequest()));
             }
             InstallSnapshotReplyProto reply = super.installSnapshot(withConfigurationAtEnd(request));
             if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
                 IOException replaced = new IOException("a snapshot replaced the log");
-                open.values().forEach(answer -> answer.completeExceptionally(replaced));
+                open.values().forEach(response -> response.completeExceptionally(replaced));
             }
             return reply;
         } finally {
@@ -288,14 +288,14 @@ public final class SerialFollower extends ForwardingServer {
             if (!isWanted.getAsBoolean() || System.nanoTime() - end >= 0) {
                 throw new IOException(problem);
             }
-            awaitALittle(future, problem);
+            awaitBriefly(future, problem);
         }
         if (future.isCompletedExceptionally()) {
             throw new IOException(problem, future.exceptionNow());
         }
     }
 
-    private static void awaitALittle(CompletableFuture<?> future, String problem) throws InterruptedIOException {
+    private static void awaitBriefly(CompletableFuture<?> future, String problem) throws InterruptedIOException {
         try {
             future.get(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
@@ -306,7 +306,7 @@ public final class SerialFollower extends ForwardingServer {
         }
     }
 
-    private Path arriving(RaftRpcRequestProto request) throws IOException {
+    private Path incomingDirectory(RaftRpcRequestProto request) throws IOException {
         return division(request)
                 .getStateMachine()
                 .getStateMachineStorage()
@@ -319,22 +319,22 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     private long end() {
-        return System.nanoTime() + patience.toNanos();
+        return System.nanoTime() + syncTimeout.toNanos();
     }
 
     private static void complete(
-            CompletableFuture<AppendEntriesReplyProto> answer,
+            CompletableFuture<AppendEntriesReplyProto> response,
             AppendEntriesReplyProto reply,
             RaftLog log,
             long endNanos) {
         boolean isAcknowledgement = reply.getResult() == AppendResult.SUCCESS;
         if (!isAcknowledgement || log.getFlushIndex() >= reply.getMatchIndex()) {
-            answer.complete(reply);
+            response.complete(reply);
         } else if (System.nanoTime() - endNanos >= 0) {
-            answer.completeExceptionally(new IOException("entry " + reply.getMatchIndex()
+            response.completeExceptionally(new IOException("entry " + reply.getMatchIndex()
                     + " is not synced to disk; the last synced entry is " + log.getFlushIndex()));
-        } else if (!answer.isDone()) {
-            LATER.execute(() -> complete(answer, reply, log, endNanos));
+        } else if (!response.isDone()) {
+            LATER.execute(() -> complete(response, reply, log, endNanos));
         }
     }
 }

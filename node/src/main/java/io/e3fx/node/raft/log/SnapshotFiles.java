@@ -6,7 +6,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.AppliedCodec;
 import io.e3fx.node.machine.CorruptDataException;
 import io.e3fx.node.machine.Heap;
-import io.e3fx.node.machine.NoRoomException;
+import io.e3fx.node.machine.InsufficientHeapException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ public final class SnapshotFiles implements StateMachineStorage {
 
     private final Path folder;
     private final Path unfinished;
-    private final int kept;
+    private final int retained;
 
     /**
      * Caches the newest snapshot, which Ratis's log appenders query on every iteration; empty if there is none. Null,
@@ -51,13 +51,13 @@ public final class SnapshotFiles implements StateMachineStorage {
     /**
      * Creates missing directories and deletes incomplete files from an earlier run.
      *
-     * @param kept the number of snapshots to retain
+     * @param retained the number of snapshots to retain
      */
-    public SnapshotFiles(Path folder, int kept) throws IOException {
-        if (kept < 1) {
-            throw new IllegalArgumentException("at least one snapshot must be retained: " + kept);
+    public SnapshotFiles(Path folder, int retained) throws IOException {
+        if (retained < 1) {
+            throw new IllegalArgumentException("at least one snapshot must be retained: " + retained);
         }
-        this.kept = kept;
+        this.retained = retained;
         this.folder = folder.toAbsolutePath();
         this.unfinished = this.folder.resolveSibling(this.folder.getFileName() + UNFINISHED);
         Files.createDirectories(this.folder);
@@ -110,29 +110,29 @@ public final class SnapshotFiles implements StateMachineStorage {
     public synchronized Path write(Applied applied) throws IOException {
         Optional<SingleFileSnapshotInfo> before = known.get();
         String name = String.format("%016x-%016x.snap", applied.raftTerm(), applied.raftIndex());
-        Path half = unfinished.resolve(name);
-        Path whole = folder.resolve(name);
-        AtomicFile.write(half, whole, out -> AppliedCodec.write(applied, out));
-        for (Found old : found(folder).stream().skip(kept).toList()) {
+        Path temporary = unfinished.resolve(name);
+        Path target = folder.resolve(name);
+        AtomicFile.write(temporary, target, out -> AppliedCodec.write(applied, out));
+        for (Found old : found(folder).stream().skip(retained).toList()) {
             Files.deleteIfExists(old.path());
         }
         if (before != null) {
             known.compareAndSet(before, newest().map(Found::info));
         }
-        return whole;
+        return target;
     }
 
     /** Syncs a snapshot from the leader. Must be called after it is fully received and before it is installed. */
-    public void forceArrived() throws IOException {
+    public void syncReceived() throws IOException {
         known.set(null);
-        IncomingSnapshots.force(unfinished);
+        IncomingSnapshots.sync(unfinished);
     }
 
     /**
      * Reads the newest snapshot.
      *
      * @throws CorruptDataException if it is corrupt, which is unrecoverable because the preceding log has been purged
-     * @throws NoRoomException if its keys do not fit in the heap
+     * @throws InsufficientHeapException if its keys do not fit in the heap
      */
     public Optional<Applied> readNewest(Heap heap) throws IOException {
         Optional<Found> newest = newest();
@@ -142,7 +142,7 @@ public final class SnapshotFiles implements StateMachineStorage {
         }
         try (InputStream in = Files.newInputStream(newest.get().path())) {
             return Optional.of(AppliedCodec.read(in, heap));
-        } catch (NoRoomException e) {
+        } catch (InsufficientHeapException e) {
             throw e;
         } catch (CorruptDataException | IOException e) {
             throw new CorruptDataException("snapshot " + newest.get().path() + ": " + e.getMessage(), e);
@@ -172,9 +172,9 @@ public final class SnapshotFiles implements StateMachineStorage {
         Optional<Found> newest = found(folder).stream().findFirst();
         if (newest.isPresent()) {
             try {
-                AtomicFile.force(newest.get().path());
-                AtomicFile.force(folder);
-                AtomicFile.force(folder.resolveSibling("."));
+                AtomicFile.sync(newest.get().path());
+                AtomicFile.sync(folder);
+                AtomicFile.sync(folder.resolveSibling("."));
             } catch (NoSuchFileException e) {
                 // A leader's snapshot is replacing the file; Ratis will ask again.
             }

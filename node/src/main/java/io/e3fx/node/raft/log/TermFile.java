@@ -36,8 +36,8 @@ final class TermFile {
     }
 
     /** Syncs the directory, which makes the rename durable. */
-    void force() throws IOException {
-        AtomicFile.force(file.resolveSibling("."));
+    void sync() throws IOException {
+        AtomicFile.sync(file.resolveSibling("."));
     }
 
     /**

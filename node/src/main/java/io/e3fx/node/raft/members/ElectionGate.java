@@ -13,8 +13,8 @@ final class ElectionGate {
     private final Ratis ratis;
 
     private volatile Position position;
-    private boolean isToldOf;
-    private CompletableFuture<Void> telling = CompletableFuture.completedFuture(null);
+    private boolean isRatisUpdated;
+    private CompletableFuture<Void> pendingUpdate = CompletableFuture.completedFuture(null);
 
     /** What the gate needs from Ratis. */
     interface Ratis {
@@ -43,7 +43,7 @@ final class ElectionGate {
         this.ratis = ratis;
         this.position = first;
         // Ratis starts with elections enabled.
-        this.isToldOf = first == Position.OPEN;
+        this.isRatisUpdated = first == Position.OPEN;
     }
 
     /**
@@ -57,7 +57,7 @@ final class ElectionGate {
     /** Records that elections were paused in Ratis by other means. */
     void markClosed() {
         position = Position.CLOSED;
-        isToldOf = true;
+        isRatisUpdated = true;
     }
 
     /** Checks the configuration, and pauses or resumes elections in Ratis as needed. */
@@ -65,16 +65,16 @@ final class ElectionGate {
         Position wanted = wanted();
         if (wanted != position) {
             position = wanted;
-            isToldOf = false;
+            isRatisUpdated = false;
         }
-        if (telling.isCompletedExceptionally()) {
-            isToldOf = false;
+        if (pendingUpdate.isCompletedExceptionally()) {
+            isRatisUpdated = false;
         }
-        if (isToldOf || !telling.isDone()) {
+        if (isRatisUpdated || !pendingUpdate.isDone()) {
             return;
         }
-        isToldOf = true;
-        telling = ratis.setElections(position);
+        isRatisUpdated = true;
+        pendingUpdate = ratis.setElections(position);
     }
 
     /**

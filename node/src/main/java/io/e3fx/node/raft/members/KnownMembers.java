@@ -3,7 +3,7 @@ package io.e3fx.node.raft.members;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Applied;
@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class KnownMembers {
     private static final Logger log = LoggerFactory.getLogger(KnownMembers.class);
 
-    private final Founders founders;
-    private final Membership founding;
+    private final InitialMembers initialMembers;
+    private final Membership initial;
     private final Path file;
     private final Consumer<Membership> changed;
 
@@ -40,19 +40,19 @@ public final class KnownMembers {
     /**
      * Loads the file if it exists.
      *
-     * @param founders the membership to use if there is no file
+     * @param initialMembers the membership to use if there is no file
      * @param changed notified of each new membership, on the updating thread; must not block
      */
-    public KnownMembers(Founders founders, Path file, Consumer<Membership> changed) throws IOException {
-        this.founders = founders;
-        this.founding = founders.membership();
+    public KnownMembers(InitialMembers initialMembers, Path file, Consumer<Membership> changed) throws IOException {
+        this.initialMembers = initialMembers;
+        this.initial = initialMembers.membership();
         this.file = file;
         this.changed = changed;
-        this.newest = read(founders, file);
+        this.newest = read(initialMembers, file);
         changed.accept(newest.membership());
     }
 
-    private static ClusterInfo read(Founders founders, Path file) throws IOException {
+    private static ClusterInfo read(InitialMembers initialMembers, Path file) throws IOException {
         if (Files.exists(file)) {
             try {
                 return ClusterInfoCodec.decode(Files.readAllBytes(file));
@@ -60,8 +60,8 @@ public final class KnownMembers {
                 log.warn("{} is corrupt, falling back to the initial members: {}", file, e.getMessage());
             }
         }
-        Membership founding = founders.membership();
-        return new ClusterInfo(founders, founding, 0, founding.byId().keySet(), Map.of());
+        Membership initial = initialMembers.membership();
+        return new ClusterInfo(initialMembers, initial, 0, initial.byId().keySet(), Map.of());
     }
 
     public Membership membership() {
@@ -92,7 +92,7 @@ public final class KnownMembers {
             return;
         }
         boolean isNew = !membership.equals(newest.membership());
-        newest = new ClusterInfo(founders, membership, applied.raftIndex(), newest.voters(), newest.met());
+        newest = new ClusterInfo(initialMembers, membership, applied.raftIndex(), newest.voters(), newest.seenDataIds());
         if (isNew) {
             isSaved = false;
             changed.accept(membership);
@@ -102,7 +102,7 @@ public final class KnownMembers {
     /** Records the current voters. */
     synchronized void learn(Set<MemberId> voters) {
         if (!voters.isEmpty() && !voters.equals(newest.voters())) {
-            newest = new ClusterInfo(founders, newest.membership(), newest.raftIndex(), voters, newest.met());
+            newest = new ClusterInfo(initialMembers, newest.membership(), newest.raftIndex(), voters, newest.seenDataIds());
             isSaved = false;
         }
     }
@@ -113,12 +113,12 @@ public final class KnownMembers {
         return known.membership()
                 .member(member)
                 .flatMap(ClusterMember::data)
-                .or(() -> Optional.ofNullable(known.met().get(member)));
+                .or(() -> Optional.ofNullable(known.seenDataIds().get(member)));
     }
 
     /** Whether this is an initial member whose data directory ID has not been recorded yet. */
-    boolean isToBeMet(MemberId member) {
-        return founding.member(member).isPresent()
+    boolean needsDataId(MemberId member) {
+        return initial.member(member).isPresent()
                 && newest.membership().member(member).isPresent()
                 && dataOf(member).isEmpty();
     }
@@ -127,13 +127,13 @@ public final class KnownMembers {
      * Records an initial member's data directory ID unless it is already known, and blocks until it is durable. At most
      * one ID is stored per initial member.
      */
-    synchronized void meet(MemberId member, DataId data) throws IOException {
-        if (!isToBeMet(member)) {
+    synchronized void recordDataId(MemberId member, DataId data) throws IOException {
+        if (!needsDataId(member)) {
             return;
         }
-        Map<MemberId, DataId> met = new HashMap<>(newest.met());
-        met.put(member, data);
-        ClusterInfo with = new ClusterInfo(founders, newest.membership(), newest.raftIndex(), newest.voters(), met);
+        Map<MemberId, DataId> seenDataIds = new HashMap<>(newest.seenDataIds());
+        seenDataIds.put(member, data);
+        ClusterInfo with = new ClusterInfo(initialMembers, newest.membership(), newest.raftIndex(), newest.voters(), seenDataIds);
         write(with);
         newest = with;
         isSaved = true;

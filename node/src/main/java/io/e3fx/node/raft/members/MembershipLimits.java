@@ -6,26 +6,26 @@ import java.time.Duration;
  * Timing limits for membership management.
  *
  * @param tick the interval between membership checks
- * @param introductions the handshake intervals
+ * @param handshakes the handshake intervals
  * @param voters the timeouts for voter changes
  * @param health how long all members must have been connected before a change: 5 s, as in etcd
- * @param founding how long an initial member waits for all peers to record its data directory before a majority
+ * @param bootstrap how long an initial member waits for all peers to record its data directory before a majority
  *     suffices; a handshake takes milliseconds, and members started together are up within three seconds
  * @param leave how long a removed member keeps running to respond to the removal request: 1 s, as in etcd
- * @param lastLook how long shutdown waits for a running check, which may be writing a small file
+ * @param shutdown how long shutdown waits for a running check, which may be writing a small file
  */
 public record MembershipLimits(
         Duration tick,
-        Pace introductions,
-        Patience voters,
+        HandshakeIntervals handshakes,
+        VoterTimeouts voters,
         Duration health,
-        Duration founding,
+        Duration bootstrap,
         Duration leave,
-        Duration lastLook) {
+        Duration shutdown) {
     public static final MembershipLimits DEFAULT = new MembershipLimits(
             Duration.ofMillis(100),
-            Pace.DEFAULT,
-            Patience.DEFAULT,
+            HandshakeIntervals.DEFAULT,
+            VoterTimeouts.DEFAULT,
             Duration.ofSeconds(5),
             Duration.ofSeconds(3),
             Duration.ofSeconds(1),
@@ -35,12 +35,12 @@ public record MembershipLimits(
      * The intervals between handshakes with a peer.
      *
      * @param usual the normal interval
-     * @param hurried the interval while a caller awaits responses, and at startup for peers that have not accepted this
+     * @param fast the interval while a caller awaits responses, and at startup for peers that have not accepted this
      *     member
-     * @param hurry how long the shorter interval applies
+     * @param fastPeriod how long the shorter interval applies
      */
-    public record Pace(Duration usual, Duration hurried, Duration hurry) {
-        static final Pace DEFAULT = new Pace(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
+    public record HandshakeIntervals(Duration usual, Duration fast, Duration fastPeriod) {
+        static final HandshakeIntervals DEFAULT = new HandshakeIntervals(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
     }
 
     /**
@@ -51,8 +51,8 @@ public record MembershipLimits(
      * @param change the time after which a change is abandoned if another is waiting
      * @param pause the delay before a failed step is retried, and before replication to a voter counts as stalled
      */
-    public record Patience(Duration nudge, Duration change, Duration pause) {
-        static final Patience DEFAULT =
-                new Patience(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(1));
+    public record VoterTimeouts(Duration nudge, Duration change, Duration pause) {
+        static final VoterTimeouts DEFAULT =
+                new VoterTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(1));
     }
 }

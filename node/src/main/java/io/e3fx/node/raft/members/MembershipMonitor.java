@@ -14,7 +14,7 @@ import io.e3fx.node.machine.State;
 import io.e3fx.node.raft.peer.FirstElection;
 import io.e3fx.node.raft.peer.PeerCallHandler;
 import io.e3fx.node.raft.peer.PeerLinks;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Term;
 import io.e3fx.node.raft.peer.PeerMessages.Verdict;
 import io.e3fx.node.raft.peer.PeerMessages.View;
@@ -53,10 +53,10 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final Parts parts;
     private final MembershipLimits limits;
     private final TerminationListener terminationListener;
-    private final Introductions introductions;
+    private final Handshakes handshakes;
     private final VoterReconciler reconciler;
     private final ElectionGate gate;
-    private final FounderVoteGate voteGate;
+    private final BootstrapVoteGate voteGate;
 
     /** Present only on the member that campaigns first. */
     private final Optional<StartupQuorum> startupQuorum;
@@ -66,7 +66,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             Thread.ofPlatform().daemon().name("members").factory());
 
     /** Removed members that are no longer voters. Their messages are stale or would trigger elections. */
-    private volatile Set<MemberId> outsiders = Set.of();
+    private volatile Set<MemberId> formerMembers = Set.of();
 
     private CompletableFuture<?> raising = CompletableFuture.completedFuture(null);
     private volatile boolean isStarted;
@@ -78,7 +78,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     /**
      * The monitor's dependencies.
      *
-     * @param handOver transfers leadership to one of the given voters
+     * @param transferLeadership transfers leadership to one of the given voters
      * @param clock timestamps proposals
      */
     public record Parts(
@@ -86,7 +86,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             KnownMembers known,
             PeerLinks links,
             RatisControl control,
-            Function<Set<MemberId>, CompletableFuture<Void>> handOver,
+            Function<Set<MemberId>, CompletableFuture<Void>> transferLeadership,
             InstantSource clock) {}
 
     /**
@@ -101,30 +101,30 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         this.limits = limits;
         this.terminationListener = terminationListener;
         this.isAdmitted = parts.known().isAdmitted(self);
-        this.introductions = new Introductions(
+        this.handshakes = new Handshakes(
                 self,
-                settings.cluster().founders().membership().clusterId(),
-                parts.links()::introduce,
-                limits.introductions(),
+                settings.cluster().initialMembers().membership().clusterId(),
+                parts.links()::sendHandshake,
+                limits.handshakes(),
                 System::nanoTime);
         this.reconciler = new VoterReconciler(
-                self.member(), parts.control(), new ClusterOfKeeper(), limits.voters(), System::nanoTime);
+                self.member(), parts.control(), new ReconcilerCluster(), limits.voters(), System::nanoTime);
         this.gate = new ElectionGate(
                 self.member(),
                 parts.control(),
                 switch (self.entry()) {
-                    case FOUNDED -> ElectionGate.Position.OPEN;
+                    case INITIAL -> ElectionGate.Position.OPEN;
                     case JOINED -> ElectionGate.Position.CLOSED;
                 });
         this.voteGate =
-                new FounderVoteGate(self.member(), introductions::isAcceptedBy, limits.founding(), System::nanoTime);
+                new BootstrapVoteGate(self.member(), handshakes::isAcceptedBy, limits.bootstrap(), System::nanoTime);
         this.startupQuorum = FirstElection.isFirst(self.member(), parts.known().newest())
                 ? Optional.of(startupQuorum(settings.timing()))
                 : Optional.empty();
         this.requests = new MembershipRequests(
                 self.member(),
                 parts.consensus(),
-                new ConnectionsOfRequests(),
+                new PeerConnections(),
                 new MembershipRequests.Rules(
                         settings.cluster().reconfiguration(),
                         limits.health(),
@@ -139,8 +139,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private StartupQuorum startupQuorum(RaftSettings.Timing timing) {
         return new StartupQuorum(
                 self.member(),
-                introductions::isFollower,
-                new StartupQuorum.Patience(timing.election(), limits.founding()),
+                handshakes::isFollower,
+                new StartupQuorum.Timeouts(timing.election(), limits.bootstrap()),
                 System::nanoTime);
     }
 
@@ -159,7 +159,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     /** Stops the thread and saves the latest membership, which this member needs to find its peers after a restart. */
     @Override
     public void close() {
-        WriterShutdown.of(thread, limits.lastLook());
+        WriterShutdown.of(thread, limits.shutdown());
         parts.known().learn(parts.consensus().applied());
         parts.known().save();
     }
@@ -170,9 +170,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /** Whether this member may ask for votes. */
-    public VoteRequests.Standing candidacy() {
+    public VoteRequests.Eligibility candidacy() {
         if (gate.isClosed()) {
-            return VoteRequests.Standing.REFUSED;
+            return VoteRequests.Eligibility.DENIED;
         }
         boolean isComplete = startupQuorum
                 .map(all -> all.isDone(parts.known().newest().voters()))
@@ -180,13 +180,13 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (!mayVote() || !isComplete) {
             // Do not delay a candidacy that has ended: Ratis is blocked on this result.
             return startupQuorum.isPresent() && parts.control().isCandidate()
-                    ? VoteRequests.Standing.HELD_BACK
-                    : VoteRequests.Standing.REFUSED;
+                    ? VoteRequests.Eligibility.DEFERRED
+                    : VoteRequests.Eligibility.DENIED;
         }
         if (isAdmitted) {
-            return VoteRequests.Standing.FREE;
+            return VoteRequests.Eligibility.ALLOWED;
         }
-        return parts.control().isCandidate() ? VoteRequests.Standing.AMONG_FOUNDERS : VoteRequests.Standing.REFUSED;
+        return parts.control().isCandidate() ? VoteRequests.Eligibility.BOOTSTRAPPING : VoteRequests.Eligibility.DENIED;
     }
 
     private boolean mayVote() {
@@ -209,14 +209,14 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     private void tick() {
         try {
-            look();
+            check();
         } catch (RuntimeException e) {
             // The thread must keep running, or the voters would never be reconciled again.
             log.warn("membership monitoring failed", e);
         }
     }
 
-    private void look() {
+    private void check() {
         gate.tick();
         reconciler.tick();
         Votes votes = reconciler.votes();
@@ -229,18 +229,18 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         Membership membership = known.membership();
         Set<MemberId> removed = new HashSet<>(membership.removed());
         removed.removeAll(votes.voters());
-        outsiders = Set.copyOf(removed);
-        parts.links().disconnect(outsiders);
+        formerMembers = Set.copyOf(removed);
+        parts.links().disconnect(formerMembers);
         isAdmitted = known.isAdmitted(self);
-        introductions.tick(membership);
-        if (mayVote() && known.isToBeMet(self.member())) {
-            noteSelf();
+        handshakes.tick(membership);
+        if (mayVote() && known.needsDataId(self.member())) {
+            recordOwnDataId();
         }
         requests.tick();
         if (votes.leads()) {
             raiseFormat();
         }
-        lookAtVerdicts();
+        checkVerdicts();
     }
 
     /** Raises the data format for the v3 API. Later formats wait for the first command that needs them. */
@@ -267,14 +267,14 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 .filter(member -> !member.name().isEmpty())
                 .map(ClusterMember::id)
                 .toList();
-        return introductions
+        return handshakes
                 .newestOf(started)
                 .filter(newest -> newest.compareTo(format) >= 0)
                 .isPresent();
     }
 
-    private void lookAtVerdicts() {
-        List<View> views = introductions.views();
+    private void checkVerdicts() {
+        List<View> views = handshakes.views();
         if (views.stream().anyMatch(view -> view.verdict() == Verdict.OTHER_DATA)) {
             thread.shutdown();
             terminationListener.failed(
@@ -283,7 +283,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return;
         }
         if (parts.known().membership().removed().contains(self.member())) {
-            introductions.hurry();
+            handshakes.speedUp();
         }
         if (!isLeaving
                 && views.stream()
@@ -311,15 +311,15 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     @Override
-    public CompletableFuture<View> meet(Introduction introduction) {
-        answer(introduction.from());
-        if (!parts.known().isToBeMet(introduction.from())) {
-            return CompletableFuture.completedFuture(view(introduction));
+    public CompletableFuture<View> onHandshake(Handshake handshake) {
+        onCallFrom(handshake.from());
+        if (!parts.known().needsDataId(handshake.from())) {
+            return CompletableFuture.completedFuture(view(handshake));
         }
         return CompletableFuture.supplyAsync(
                 () -> {
-                    note(introduction.from(), introduction.data());
-                    return view(introduction);
+                    recordDataId(handshake.from(), handshake.data());
+                    return view(handshake);
                 },
                 thread);
     }
@@ -336,11 +336,11 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      * Records a call from a peer. A previously unreachable peer gets an immediate handshake, because members that start
      * together wait for it.
      */
-    private void answer(MemberId caller) {
-        if (!introductions.heardFrom(caller) || !isStarted) {
+    private void onCallFrom(MemberId caller) {
+        if (!handshakes.receivedFrom(caller) || !isStarted) {
             return;
         }
-        parts.links().isThere(caller);
+        parts.links().retryNow(caller);
         try {
             thread.execute(this::tick);
         } catch (RejectedExecutionException e) {
@@ -348,9 +348,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
     }
 
-    private void note(MemberId member, DataId data) {
+    private void recordDataId(MemberId member, DataId data) {
         try {
-            parts.known().meet(member, data);
+            parts.known().recordDataId(member, data);
         } catch (IOException e) {
             log.warn("cannot record the data directory ID of member {}: {}", member, e.toString());
             throw new UncheckedIOException(e);
@@ -361,18 +361,18 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      * Persists this member's own data directory ID, so that it need not wait for the other initial members after a
      * restart.
      */
-    private void noteSelf() {
+    private void recordOwnDataId() {
         try {
-            parts.known().meet(self.member(), self.data());
+            parts.known().recordDataId(self.member(), self.data());
         } catch (IOException e) {
             log.warn("cannot record this member's data directory ID: {}", e.toString());
         }
     }
 
-    private View view(Introduction introduction) {
+    private View view(Handshake handshake) {
         Votes votes = reconciler.votes();
         ClusterInfo known = parts.known().newest();
-        Verdict verdict = verdict(parts.known(), introduction);
+        Verdict verdict = verdict(parts.known(), handshake);
         boolean isBehind = verdict == Verdict.REMOVED && votes.raftIndex() < known.raftIndex();
         if (!votes.leads()) {
             // A promotion needs the current progress, not that of the last tick.
@@ -387,28 +387,28 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 isBehind ? votes.asFollower() : votes);
     }
 
-    private static Verdict verdict(KnownMembers known, Introduction introduction) {
+    private static Verdict verdict(KnownMembers known, Handshake handshake) {
         Membership membership = known.membership();
-        if (membership.removed().contains(introduction.from())) {
+        if (membership.removed().contains(handshake.from())) {
             return Verdict.REMOVED;
         }
-        if (membership.member(introduction.from()).isEmpty()) {
+        if (membership.member(handshake.from()).isEmpty()) {
             return Verdict.UNKNOWN;
         }
-        Optional<DataId> data = known.dataOf(introduction.from());
-        return data.isEmpty() || data.get().equals(introduction.data()) ? Verdict.WELCOME : Verdict.OTHER_DATA;
+        Optional<DataId> data = known.dataOf(handshake.from());
+        return data.isEmpty() || data.get().equals(handshake.data()) ? Verdict.WELCOME : Verdict.OTHER_DATA;
     }
 
     @Override
-    public Optional<String> refusal(MemberId sender) {
-        if (outsiders.contains(sender)) {
+    public Optional<String> rejection(MemberId sender) {
+        if (formerMembers.contains(sender)) {
             return Optional.of("member " + sender + " was removed");
         }
         if (isOnlyVoter()) {
             // After --force-new-cluster, the old cluster may have members unknown to this one.
             return Optional.of("this member is the only voter");
         }
-        if (isAdmitted || (mayVote() && introductions.isAcceptedBy(sender))) {
+        if (isAdmitted || (mayVote() && handshakes.isAcceptedBy(sender))) {
             return Optional.empty();
         }
         boolean isKnown = parts.known().membership().member(sender).isPresent();
@@ -416,7 +416,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             return Optional.empty(); // This member's data directory was checked when it joined.
         }
         // A member with an unregistered data directory may have lost its votes.
-        var _ = introductions.heardFrom(sender);
+        var _ = handshakes.receivedFrom(sender);
         return Optional.of("the peer handshake is not complete yet");
     }
 
@@ -429,7 +429,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 && parts.control().configuration().all().equals(Set.of(self.member()));
     }
 
-    private final class ClusterOfKeeper implements VoterReconciler.Cluster {
+    private final class ReconcilerCluster implements VoterReconciler.Cluster {
         @Override
         public Applied applied() {
             return parts.consensus().applied();
@@ -437,7 +437,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
         @Override
         public Optional<DataId> dataOf(MemberId member) {
-            return introductions.dataOf(member);
+            return handshakes.dataOf(member);
         }
 
         @Override
@@ -447,20 +447,20 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
 
         @Override
-        public CompletableFuture<Void> handOver(Set<MemberId> candidates) {
-            return parts.handOver().apply(candidates);
+        public CompletableFuture<Void> transferLeadership(Set<MemberId> candidates) {
+            return parts.transferLeadership().apply(candidates);
         }
     }
 
-    private final class ConnectionsOfRequests implements MembershipRequests.Connections {
+    private final class PeerConnections implements MembershipRequests.Connections {
         @Override
         public boolean isConnectedFor(MemberId member, Duration duration) {
-            return introductions.isConnectedFor(member, duration);
+            return handshakes.isConnectedFor(member, duration);
         }
 
         @Override
         public OptionalLong appliedRaftIndex(MemberId member) {
-            return introductions.views().stream()
+            return handshakes.views().stream()
                     .filter(view -> view.member().equals(member))
                     .mapToLong(view -> view.votes().raftIndex())
                     .findAny();
@@ -472,20 +472,20 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
 
         @Override
-        public CompletableFuture<Void> askAnew() {
-            return introductions.askAnew();
+        public CompletableFuture<Void> refresh() {
+            return handshakes.refresh();
         }
 
         @Override
-        public void hurry() {
-            introductions.hurry();
+        public void speedUp() {
+            handshakes.speedUp();
         }
 
         @Override
         public Collection<Votes> votes() {
             List<Votes> all = new ArrayList<>();
             all.add(reconciler.votes());
-            introductions.views().forEach(view -> all.add(view.votes()));
+            handshakes.views().forEach(view -> all.add(view.votes()));
             return all;
         }
     }

@@ -47,10 +47,10 @@ final class MembershipRequests implements MembershipChanges {
         boolean supports(DataFormat format);
 
         /** Probes all peers; completes when each probe has succeeded or failed. */
-        CompletableFuture<Void> askAnew();
+        CompletableFuture<Void> refresh();
 
         /** Temporarily probes the peers more often. */
-        void hurry();
+        void speedUp();
 
         /** Returns the voter status as seen by this member and by each responding peer. */
         Collection<Votes> votes();
@@ -75,19 +75,19 @@ final class MembershipRequests implements MembershipChanges {
     }
 
     @Override
-    public CompletableFuture<Optional<Membership.Problem>> request(Command.OfMembers change) {
+    public CompletableFuture<Optional<Membership.Problem>> request(Command.MemberChange change) {
         long deadline = nanoTime.getAsLong() + rules.request().toNanos();
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         // A member that has just stopped must not count as connected.
         boolean isChecked =
                 change instanceof Command.PromoteMember || (isStrict && !(change instanceof Command.MoveMember));
-        CompletableFuture<Void> asked = isChecked
-                ? connections.askAnew().completeOnTimeout(null, rules.request().toNanos(), TimeUnit.NANOSECONDS)
+        CompletableFuture<Void> requested = isChecked
+                ? connections.refresh().completeOnTimeout(null, rules.request().toNanos(), TimeUnit.NANOSECONDS)
                 : CompletableFuture.completedFuture(null);
-        return asked.thenCompose(done -> checked(change, deadline));
+        return requested.thenCompose(done -> checked(change, deadline));
     }
 
-    private CompletableFuture<Optional<Membership.Problem>> checked(Command.OfMembers change, long deadline) {
+    private CompletableFuture<Optional<Membership.Problem>> checked(Command.MemberChange change, long deadline) {
         Membership membership = consensus.applied().state().membership();
         if (change instanceof Command.PromoteMember) {
             Optional<Membership.Problem> problem = promotionProblem(membership, change.member());
@@ -98,16 +98,16 @@ final class MembershipRequests implements MembershipChanges {
         if (change instanceof Command.AddLearner add && add.needsFormatThree()) {
             // A request that is rejected must not raise the format.
             if (membership.addLearner(add.member(), add.peerUrls(), add.maxLearners())
-                    instanceof Membership.Change.Refused(var problem)) {
+                    instanceof Membership.Change.Rejected(var problem)) {
                 return CompletableFuture.completedFuture(Optional.of(problem));
             }
             if (!connections.supports(DataFormat.THREE)) {
                 return checked(new Command.AddLearner(add.member(), add.peerUrls(), add.acceptedAt()), deadline);
             }
         }
-        Optional<String> refusal = refusal(membership, change);
-        if (refusal.isPresent()) {
-            return CompletableFuture.failedFuture(new NotCommittedException(refusal.get()));
+        Optional<String> rejection = rejection(membership, change);
+        if (rejection.isPresent()) {
+            return CompletableFuture.failedFuture(new NotCommittedException(rejection.get()));
         }
         return consensus
                 .propose(change)
@@ -122,7 +122,7 @@ final class MembershipRequests implements MembershipChanges {
         if (membership.member(member).isPresent() && !isInSync(member)) {
             return Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC);
         }
-        return membership.promote(member) instanceof Membership.Change.Refused(var problem)
+        return membership.promote(member) instanceof Membership.Change.Rejected(var problem)
                 ? Optional.of(problem)
                 : Optional.empty();
     }
@@ -133,41 +133,41 @@ final class MembershipRequests implements MembershipChanges {
         return member.equals(self) || connections.appliedRaftIndex(member).orElse(-1) >= raftIndex - raftIndex / 10;
     }
 
-    private boolean isThere(MemberId member) {
+    private boolean isConnected(MemberId member) {
         return connections.isConnectedFor(member, Duration.ZERO);
     }
 
-    private Optional<String> refusal(Membership membership, Command.OfMembers change) {
+    private Optional<String> rejection(Membership membership, Command.MemberChange change) {
         boolean isStrict = rules.reconfiguration() == RaftSettings.Reconfiguration.STRICT;
         return switch (change) {
-            case Command.AddMember _ -> isStrict ? refusalToAdd(membership) : Optional.empty();
+            case Command.AddMember _ -> isStrict ? addRejection(membership) : Optional.empty();
             // A learner does not affect the quorum, so only the voters' health is checked.
-            case Command.AddLearner _ -> isStrict ? refusalWhileUnhealthy(membership) : Optional.empty();
-            case Command.PromoteMember _ -> isStrict ? refusalToAdd(membership) : Optional.empty();
+            case Command.AddLearner _ -> isStrict ? healthRejection(membership) : Optional.empty();
+            case Command.PromoteMember _ -> isStrict ? addRejection(membership) : Optional.empty();
             case Command.MoveMember _ -> Optional.empty();
             case Command.RemoveMember remove ->
-                isStrict ? refusalToRemove(membership, remove.member()) : Optional.empty();
+                isStrict ? removeRejection(membership, remove.member()) : Optional.empty();
         };
     }
 
-    private Optional<String> refusalToAdd(Membership membership) {
+    private Optional<String> addRejection(Membership membership) {
         int members = membership.voters().size() + 1;
         long started =
                 membership.voters().stream().filter(ClusterMember::isStarted).count();
-        boolean isFirstBesideOne = started == 1 && members == 2;
-        if (!isFirstBesideOne && started < quorum(members)) {
+        boolean isSecondMember = started == 1 && members == 2;
+        if (!isSecondMember && started < quorum(members)) {
             return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
-        return refusalWhileUnhealthy(membership);
+        return healthRejection(membership);
     }
 
-    private Optional<String> refusalWhileUnhealthy(Membership membership) {
+    private Optional<String> healthRejection(Membership membership) {
         return connected(membership) == membership.voters().size()
                 ? Optional.empty()
                 : Optional.of("etcdserver: unhealthy cluster");
     }
 
-    private Optional<String> refusalToRemove(Membership membership, MemberId member) {
+    private Optional<String> removeRejection(Membership membership, MemberId member) {
         if (membership.member(member).filter(ClusterMember::isLearner).isPresent()) {
             return Optional.empty();
         }
@@ -177,7 +177,7 @@ final class MembershipRequests implements MembershipChanges {
         if (started < quorum(members)) {
             return Optional.of("etcdserver: re-configuration failed due to not enough started members");
         }
-        if (!member.equals(self) && !isThere(member)) {
+        if (!member.equals(self) && !isConnected(member)) {
             return Optional.empty(); // An unreachable member is not part of the active quorum.
         }
         return connected(membership) - 1 >= quorum(membership.voters().size() - 1)
@@ -203,7 +203,7 @@ final class MembershipRequests implements MembershipChanges {
     private CompletableFuture<Optional<Membership.Problem>> settled(
             MemberId member, Consensus.Committed<Optional<Membership.Problem>> committed, long deadline) {
         CompletableFuture<Optional<Membership.Problem>> done = new CompletableFuture<>();
-        connections.hurry();
+        connections.speedUp();
         removals.add(new Removal(
                 member,
                 committed.applied().raftIndex(),

@@ -30,19 +30,19 @@ import org.apache.ratis.server.RaftServer;
 public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.Ratis {
     private final Supplier<RaftServer.Division> division;
     private final LogSenders senders;
-    private final Duration patience;
+    private final Duration stepDownTimeout;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
 
     /**
      * Creates a controller.
      *
-     * @param patience the timeout for a leader to step down
+     * @param stepDownTimeout the timeout for a leader to step down
      */
-    public RatisControl(Supplier<RaftServer.Division> division, LogSenders senders, Duration patience) {
+    public RatisControl(Supplier<RaftServer.Division> division, LogSenders senders, Duration stepDownTimeout) {
         this.division = division;
         this.senders = senders;
-        this.patience = patience;
+        this.stepDownTimeout = stepDownTimeout;
     }
 
     @Override
@@ -116,9 +116,9 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     }
 
     @Override
-    public CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leaver) {
+    public CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leavingMember) {
         List<RaftPeer> before = peers(from);
-        return setConfiguration(before, without(before, leaver), currentListeners());
+        return setConfiguration(before, without(before, leavingMember), currentListeners());
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                         .build());
         try {
-            return here.getRaftServer().setConfigurationAsync(request).thenCompose(RatisControl::answered);
+            return here.getRaftServer().setConfigurationAsync(request).thenCompose(RatisControl::checkReply);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -187,9 +187,9 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
                 here.getGroup().getGroupId(),
                 callIds.incrementAndGet(),
                 null,
-                patience.toMillis());
+                stepDownTimeout.toMillis());
         try {
-            return here.getRaftServer().transferLeadershipAsync(request).thenCompose(RatisControl::answered);
+            return here.getRaftServer().transferLeadershipAsync(request).thenCompose(RatisControl::checkReply);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -207,10 +207,10 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
                 LeaderElectionManagementRequest.newPause(
                         clientId, here.getId(), here.getGroup().getGroupId(), callId);
         };
-        return here.getRaftServer().leaderElectionManagementAsync(request).thenCompose(RatisControl::answered);
+        return here.getRaftServer().leaderElectionManagementAsync(request).thenCompose(RatisControl::checkReply);
     }
 
-    private static CompletableFuture<Void> answered(RaftClientReply reply) {
+    private static CompletableFuture<Void> checkReply(RaftClientReply reply) {
         return reply.isSuccess()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.failedFuture(new IOException(

@@ -12,30 +12,30 @@ import java.util.function.Predicate;
  */
 final class StartupQuorum {
     private final MemberId self;
-    private final Predicate<MemberId> isMet;
-    private final Patience patience;
+    private final Predicate<MemberId> hasResponded;
+    private final Timeouts timeouts;
     private final LongSupplier nanoTime;
-    private final long beganNanos;
+    private final long startNanos;
 
     /**
      * The startup timeouts.
      *
      * @param all how long to wait for all peers before a majority suffices
-     * @param most the maximum total wait
+     * @param max the maximum total wait
      */
-    record Patience(Duration all, Duration most) {}
+    record Timeouts(Duration all, Duration max) {}
 
     /**
      * Starts the wait.
      *
-     * @param isMet whether a peer has responded
+     * @param hasResponded whether a peer has responded
      */
-    StartupQuorum(MemberId self, Predicate<MemberId> isMet, Patience patience, LongSupplier nanoTime) {
+    StartupQuorum(MemberId self, Predicate<MemberId> hasResponded, Timeouts timeouts, LongSupplier nanoTime) {
         this.self = self;
-        this.isMet = isMet;
-        this.patience = patience;
+        this.hasResponded = hasResponded;
+        this.timeouts = timeouts;
         this.nanoTime = nanoTime;
-        this.beganNanos = nanoTime.getAsLong();
+        this.startNanos = nanoTime.getAsLong();
     }
 
     /**
@@ -44,16 +44,16 @@ final class StartupQuorum {
      * @param voters all voters known to this member
      */
     boolean isDone(Set<MemberId> voters) {
-        long waitedNanos = nanoTime.getAsLong() - beganNanos;
-        if (waitedNanos >= patience.most().toNanos()) {
+        long waitedNanos = nanoTime.getAsLong() - startNanos;
+        if (waitedNanos >= timeouts.max().toNanos()) {
             return true;
         }
         long others = voters.stream().filter(voter -> !voter.equals(self)).count();
-        long met = voters.stream()
+        long responded = voters.stream()
                 .filter(voter -> !voter.equals(self))
-                .filter(isMet)
+                .filter(hasResponded)
                 .count();
-        boolean isMajority = 2 * (met + 1) > others + 1;
-        return met == others || (isMajority && waitedNanos >= patience.all().toNanos());
+        boolean isMajority = 2 * (responded + 1) > others + 1;
+        return responded == others || (isMajority && waitedNanos >= timeouts.all().toNanos());
     }
 }

@@ -39,14 +39,14 @@ final class VoterReconciler {
     private final MemberId self;
     private final Ratis ratis;
     private final Cluster cluster;
-    private final MembershipLimits.Patience patience;
+    private final MembershipLimits.VoterTimeouts timeouts;
     private final LongSupplier nanoTime;
 
     private volatile Votes votes = new Votes(false, 0, -1, Set.of(), false, Optional.empty());
     private @Nullable Step step;
     private @Nullable MemberId lastNewcomer;
-    private boolean isForgetting;
-    private long forgettingSinceNanos;
+    private boolean isStalled;
+    private long stalledSinceNanos;
 
     /** What the reconciler needs from Ratis. */
     interface Ratis {
@@ -56,7 +56,7 @@ final class VoterReconciler {
         CompletableFuture<Void> addVoter(Set<MemberId> to, ClusterMember newcomer);
 
         /** Removes a voter. Completes when the change is committed. */
-        CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leaver);
+        CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leavingMember);
 
         /** The members that receive the log without a vote. */
         Set<MemberId> listeners();
@@ -85,15 +85,15 @@ final class VoterReconciler {
         CompletableFuture<?> admit(MemberId member, DataId data);
 
         /** Transfers leadership to one of the given voters. */
-        CompletableFuture<Void> handOver(Set<MemberId> candidates);
+        CompletableFuture<Void> transferLeadership(Set<MemberId> candidates);
     }
 
     VoterReconciler(
-            MemberId self, Ratis ratis, Cluster cluster, MembershipLimits.Patience patience, LongSupplier nanoTime) {
+            MemberId self, Ratis ratis, Cluster cluster, MembershipLimits.VoterTimeouts timeouts, LongSupplier nanoTime) {
         this.self = self;
         this.ratis = ratis;
         this.cluster = cluster;
-        this.patience = patience;
+        this.timeouts = timeouts;
         this.nanoTime = nanoTime;
     }
 
@@ -108,13 +108,13 @@ final class VoterReconciler {
         Applied applied = cluster.applied();
         Membership membership = applied.state().membership();
         VoterConfiguration before = ratis.configuration();
-        if (step != null && step.isOver(nanoTime.getAsLong(), before, patience)) {
+        if (step != null && step.isOver(nanoTime.getAsLong(), before, timeouts)) {
             step = null;
         }
         if (before.leads()) {
             lead(before, membership);
         } else {
-            isForgetting = false;
+            isStalled = false;
         }
         // A step that has only just completed still counts.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
@@ -132,8 +132,8 @@ final class VoterReconciler {
         Set<MemberId> leaving = new HashSet<>(configuration.all());
         leaving.removeAll(membership.byId().keySet());
         if (step != null) {
-            hasten(step, leaving, membership);
-        } else if (hasForgotten(configuration)) {
+            nudgeOrAbandon(step, leaving, membership);
+        } else if (hasStalledReplication(configuration)) {
             log.warn("replication to a member has stalled: stepping down");
             begin("stepping down", Optional.empty(), ratis.stepDown());
         } else if (configuration.isSettled()) {
@@ -147,14 +147,14 @@ final class VoterReconciler {
                     .findAny();
             // If no current voter would remain, a new one must be added first.
             if (!leaving.isEmpty() && !staying.isEmpty()) {
-                dismiss(configuration, leaving, staying);
+                removeNext(configuration, leaving, staying);
             } else if (formerLearner.isPresent()) {
                 begin(
                         "removing listener " + formerLearner.get(),
                         Optional.empty(),
                         ratis.removeListener(configuration.current(), formerLearner.get()));
             } else {
-                welcome(configuration, membership);
+                addNext(configuration, membership);
             }
         }
     }
@@ -163,31 +163,31 @@ final class VoterReconciler {
      * Whether this leader has stopped replicating to a reachable voter or learner. Allows a grace period, because the
      * senders are updated slightly after the configuration.
      */
-    private boolean hasForgotten(VoterConfiguration configuration) {
+    private boolean hasStalledReplication(VoterConfiguration configuration) {
         Set<MemberId> expected = new HashSet<>(configuration.current());
         expected.addAll(ratis.listeners());
         expected.removeIf(voter -> voter.equals(self) || cluster.dataOf(voter).isEmpty());
         boolean isMissing = configuration.isSettled() && !ratis.followers().containsAll(expected);
-        if (isMissing && !isForgetting) {
-            forgettingSinceNanos = nanoTime.getAsLong();
+        if (isMissing && !isStalled) {
+            stalledSinceNanos = nanoTime.getAsLong();
         }
-        isForgetting = isMissing;
-        return isForgetting
-                && nanoTime.getAsLong() - forgettingSinceNanos
-                        > patience.pause().toNanos();
+        isStalled = isMissing;
+        return isStalled
+                && nanoTime.getAsLong() - stalledSinceNanos
+                        > timeouts.pause().toNanos();
     }
 
-    private void hasten(Step current, Set<MemberId> leaving, Membership membership) {
+    private void nudgeOrAbandon(Step current, Set<MemberId> leaving, Membership membership) {
         long now = nanoTime.getAsLong();
         if (current.newcomer.isEmpty() || current.future.isDone()) {
             return;
         }
         MemberId newcomer = current.newcomer.get();
         boolean isWaitedFor = !leaving.isEmpty() || membership.member(newcomer).isEmpty();
-        if (isWaitedFor && now - current.beganNanos > patience.change().toNanos()) {
+        if (isWaitedFor && now - current.startNanos > timeouts.change().toNanos()) {
             log.warn("abandoning the promotion to voter because other changes are waiting member={}", newcomer);
             begin("stepping down", current.newcomer, ratis.stepDown());
-        } else if (now - current.nudgedNanos > patience.nudge().toNanos()) {
+        } else if (now - current.nudgedNanos > timeouts.nudge().toNanos()) {
             current.nudgedNanos = now;
             Optional<DataId> data = membership.member(newcomer).flatMap(ClusterMember::data);
             if (data.isPresent()) {
@@ -196,10 +196,10 @@ final class VoterReconciler {
         }
     }
 
-    private void dismiss(VoterConfiguration configuration, Set<MemberId> leaving, Set<MemberId> staying) {
+    private void removeNext(VoterConfiguration configuration, Set<MemberId> leaving, Set<MemberId> staying) {
         if (leaving.contains(self)) {
             log.info("this member was removed: transferring leadership");
-            begin("transferring leadership", Optional.empty(), cluster.handOver(staying));
+            begin("transferring leadership", Optional.empty(), cluster.transferLeadership(staying));
         } else {
             MemberId first = leaving.stream().sorted().findFirst().orElseThrow();
             log.info("removing a former member from the voters member={}", first);
@@ -207,7 +207,7 @@ final class VoterReconciler {
         }
     }
 
-    private void welcome(VoterConfiguration configuration, Membership membership) {
+    private void addNext(VoterConfiguration configuration, Membership membership) {
         // A member that keeps failing must not starve the others.
         List<ClusterMember> inTurn = membership.members().stream()
                 .sorted(Comparator.comparing(member -> member.id().equals(lastNewcomer)))
@@ -243,7 +243,7 @@ final class VoterReconciler {
 
     private void begin(String what, Optional<MemberId> newcomer, CompletableFuture<?> future) {
         step = new Step(newcomer, future, nanoTime.getAsLong());
-        isForgetting = false;
+        isStalled = false;
         var _ = future.whenComplete((done, failure) -> {
             if (failure != null) {
                 log.info("{} failed: {}", what, failure.getMessage());
@@ -257,7 +257,7 @@ final class VoterReconciler {
     private static final class Step {
         private final Optional<MemberId> newcomer;
         private final CompletableFuture<?> future;
-        private final long beganNanos;
+        private final long startNanos;
         private long nudgedNanos;
         private long doneNanos;
         private boolean isSeenDone;
@@ -265,12 +265,12 @@ final class VoterReconciler {
         Step(Optional<MemberId> newcomer, CompletableFuture<?> future, long now) {
             this.newcomer = newcomer;
             this.future = future;
-            this.beganNanos = now;
+            this.startNanos = now;
             this.nudgedNanos = now;
         }
 
         /** Whether the step is finished. A failed step stays active for a while, to delay the retry. */
-        boolean isOver(long now, VoterConfiguration configuration, MembershipLimits.Patience patience) {
+        boolean isOver(long now, VoterConfiguration configuration, MembershipLimits.VoterTimeouts timeouts) {
             if (!future.isDone()) {
                 return false;
             }
@@ -280,7 +280,7 @@ final class VoterReconciler {
             }
             return !future.isCompletedExceptionally()
                     || !configuration.leads()
-                    || now - doneNanos > patience.pause().toNanos();
+                    || now - doneNanos > timeouts.pause().toNanos();
         }
     }
 }

@@ -9,10 +9,10 @@ final class WriterShutdown {
     private WriterShutdown() {}
 
     /** Rejects new tasks and waits for the pending ones; interrupts the thread after the timeout. */
-    static void of(ExecutorService thread, Duration patience) {
+    static void of(ExecutorService thread, Duration timeout) {
         thread.shutdown();
         try {
-            if (thread.awaitTermination(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (thread.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (InterruptedException e) {

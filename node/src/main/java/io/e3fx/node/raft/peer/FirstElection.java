@@ -18,7 +18,7 @@ import org.apache.ratis.util.TimeDuration;
  */
 public final class FirstElection {
     /** Non-zero, to let Ratis finish starting. */
-    private static final Duration AT_ONCE = Duration.ofMillis(10);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(10);
 
     private final RaftProperties properties;
     private final AtomicBoolean isShort = new AtomicBoolean(true);
@@ -30,8 +30,8 @@ public final class FirstElection {
 
     /** Whether this member campaigns first, as the voting initial member with the lowest ID. */
     public static boolean isFirst(MemberId self, ClusterInfo known) {
-        return known.founders().membership().members().stream()
-                .map(founder -> founder.id())
+        return known.initialMembers().membership().members().stream()
+                .map(member -> member.id())
                 .filter(known.voters()::contains)
                 .min(Comparator.naturalOrder())
                 .filter(self::equals)
@@ -39,13 +39,13 @@ public final class FirstElection {
     }
 
     /** Makes this member campaign almost immediately. Must be called before Ratis starts. */
-    public static void standAtOnce(RaftProperties properties) {
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, of(AT_ONCE));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, of(AT_ONCE));
+    public static void campaignImmediately(RaftProperties properties) {
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, of(SHORT_TIMEOUT));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, of(SHORT_TIMEOUT));
     }
 
     /** Restores the normal timeouts once this member campaigns, so that peers have the usual time to respond. */
-    void isStanding() {
+    void onCampaign() {
         if (isShort.compareAndSet(true, false)) {
             // Raise the upper bound first: Ratis may pick a random timeout between the bounds at any time.
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(

@@ -41,15 +41,15 @@ import org.slf4j.LoggerFactory;
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
 
-    /** The sampling interval for the commit index while it is advancing; see {@link CommitNews}. */
+    /** The sampling interval for the commit index while it is advancing; see {@link CommitNotifications}. */
     private static final long COMMIT_PAUSE_MS = 5;
 
     private final Parts parts;
-    private final AtomicInteger news = new AtomicInteger();
+    private final AtomicInteger pendingSignals = new AtomicInteger();
     private volatile @Nullable Thread thread;
 
     // All guarded by this. No code that may take another lock is called under it.
-    private final Deque<Sent> unanswered = new ArrayDeque<>();
+    private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long lastCall;
 
     /**
@@ -62,16 +62,16 @@ final class LogSender extends LogAppenderBase {
      * Whether the follower has confirmed a matching log in this round. Until then, only one request is in flight at a
      * time.
      */
-    private boolean isInStep;
+    private boolean isLogMatched;
 
     private boolean isInstalling;
-    private final CommitNews commits = new CommitNews();
+    private final CommitNotifications commits = new CommitNotifications();
 
     /**
      * Whether the appender thread will wake up after {@link #COMMIT_PAUSE_MS} anyway, so that a commit need not wake
      * it.
      */
-    private volatile boolean isLookingSoon;
+    private volatile boolean isWakingSoon;
 
     /**
      * A sender's dependencies.
@@ -134,17 +134,17 @@ final class LogSender extends LogAppenderBase {
         thread = Thread.currentThread();
         while (isRunning()) {
             SnapshotInfo snapshot = parts.link().isReachable() ? shouldInstallSnapshot() : null;
-            isLookingSoon = false;
+            isWakingSoon = false;
             if (hasCommitted()) {
-                isLookingSoon = true;
+                isWakingSoon = true;
             }
             if (snapshot == null) {
-                sendNews();
+                sendPending();
             } else {
                 install(snapshot);
             }
             long heartbeatMs = Math.max(1, getHeartbeatWaitTimeMs());
-            long pauseMs = isLookingSoon ? Math.min(COMMIT_PAUSE_MS, heartbeatMs) : heartbeatMs;
+            long pauseMs = isWakingSoon ? Math.min(COMMIT_PAUSE_MS, heartbeatMs) : heartbeatMs;
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(pauseMs));
         }
     }
@@ -154,21 +154,21 @@ final class LogSender extends LogAppenderBase {
     }
 
     private synchronized boolean hasCommitted() {
-        return commits.look(getRaftLog().getLastCommittedIndex());
+        return commits.sample(getRaftLog().getLastCommittedIndex());
     }
 
     /** Sends the commit index immediately, because a request on the follower is waiting for it. */
-    void tellCommit() {
+    void sendCommitNow() {
         synchronized (this) {
-            commits.hurry(getRaftLog().getLastCommittedIndex());
+            commits.makeDue(getRaftLog().getLastCommittedIndex());
         }
         notifyLogAppender();
     }
 
     /** Sends the commit index soon, with the next entry or in a separate message. */
     void committed() {
-        if (!isLookingSoon) {
-            isLookingSoon = true;
+        if (!isWakingSoon) {
+            isWakingSoon = true;
             wake();
         }
     }
@@ -181,7 +181,7 @@ final class LogSender extends LogAppenderBase {
     public void notifyLogAppender() {
         if (!Thread.holdsLock(getServer())) {
             try {
-                sendNews();
+                sendPending();
             } catch (RaftLogIOException | RuntimeException e) {
                 // The appender thread will hit the same failure, and Ratis handles it there.
                 log.debug("not sent", e);
@@ -193,8 +193,8 @@ final class LogSender extends LogAppenderBase {
     }
 
     /** Sends pending updates. Only one thread sends at a time; other threads leave their work to it and never block. */
-    private void sendNews() throws RaftLogIOException {
-        if (news.getAndIncrement() > 0) {
+    private void sendPending() throws RaftLogIOException {
+        if (pendingSignals.getAndIncrement() > 0) {
             return;
         }
         int seen = 1;
@@ -203,11 +203,11 @@ final class LogSender extends LogAppenderBase {
                 for (Sent next = next(); next != null; next = next()) {
                     send(next);
                 }
-                seen = news.addAndGet(-seen);
+                seen = pendingSignals.addAndGet(-seen);
             }
         } finally {
             if (seen > 0) {
-                news.set(0);
+                pendingSignals.set(0);
             }
         }
     }
@@ -225,7 +225,7 @@ final class LogSender extends LogAppenderBase {
 
     @Override
     public synchronized boolean hasPendingDataRequests() {
-        return !unanswered.isEmpty();
+        return !inFlight.isEmpty();
     }
 
     /** Returns the next message (a heartbeat, entries or a commit index update), or null if none is due. */
@@ -241,28 +241,28 @@ final class LogSender extends LogAppenderBase {
             }
             return null;
         }
-        boolean isRoom = unanswered.size() < (isInStep ? parts.pace().mostUnanswered() : 1);
-        boolean hasEntries = isRoom && hasAppendEntries();
+        boolean hasCapacity = inFlight.size() < (isLogMatched ? parts.pace().maxInFlight() : 1);
+        boolean hasEntries = hasCapacity && hasAppendEntries();
         if (hasEntries && shouldInstallSnapshot() != null) {
             wake();
             return null;
         }
         // If a request is in flight, its response triggers another check.
         boolean isCommitDue =
-                unanswered.isEmpty() && commits.isDue(getFollower().getCommitIndex());
+                inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
         }
         AppendEntriesRequestProto request = newAppendEntriesRequest(++lastCall, !hasEntries);
-        return request == null ? null : noted(request);
+        return request == null ? null : track(request);
     }
 
-    private Sent noted(AppendEntriesRequestProto request) {
-        commits.tell(request.getLeaderCommit());
+    private Sent track(AppendEntriesRequestProto request) {
+        commits.markSent(request.getLeaderCommit());
         int count = request.getEntriesCount();
         Sent sent = new Sent(round, request);
         if (count > 0) {
-            unanswered.add(sent);
+            inFlight.add(sent);
             getFollower().increaseNextIndex(request.getEntries(count - 1).getIndex() + 1);
         }
         resetHeartbeatTrigger();
@@ -278,10 +278,10 @@ final class LogSender extends LogAppenderBase {
         }
         var _ = parts.link()
                 .call(PeerCalls.APPEND, content)
-                .whenComplete((reply, failure) -> answered(sent, reply, failure));
+                .whenComplete((reply, failure) -> onResponse(sent, reply, failure));
     }
 
-    private void answered(Sent sent, byte @Nullable [] content, @Nullable Throwable failure) {
+    private void onResponse(Sent sent, byte @Nullable [] content, @Nullable Throwable failure) {
         AppendEntriesReplyProto reply;
         try {
             reply = content == null ? null : AppendEntriesReplyProto.parseFrom(content);
@@ -298,9 +298,9 @@ final class LogSender extends LogAppenderBase {
         getFollower().updateLastRpcResponseTime();
         getFollower().updateLastRespondedAppendEntriesSendTime(sent.time);
         if (sent.isHeartbeat()) {
-            parts.measurements().heartbeatAnswered(parts.member(), sent.elapsed());
+            parts.measurements().heartbeatResponded(parts.member(), sent.elapsed());
         } else {
-            parts.measurements().appendAnswered(parts.member(), sent.elapsed());
+            parts.measurements().appendResponded(parts.member(), sent.elapsed());
         }
         switch (reply.getResult()) {
             case SUCCESS -> succeeded(sent, reply);
@@ -318,8 +318,8 @@ final class LogSender extends LogAppenderBase {
 
     private void succeeded(Sent sent, AppendEntriesReplyProto reply) {
         synchronized (this) {
-            unanswered.remove(sent);
-            isInStep |= sent.round == round;
+            inFlight.remove(sent);
+            isLogMatched |= sent.round == round;
         }
         // Update directly; Ratis's LeaderState would wake all senders.
         getFollower().updateCommitIndex(reply.getFollowerCommit());
@@ -331,21 +331,21 @@ final class LogSender extends LogAppenderBase {
 
     private synchronized void differs(Sent sent, AppendEntriesReplyProto reply) {
         if (sent.round == round) {
-            goOnFrom(getNextIndexForInconsistency(sent.firstIndex, reply.getNextIndex()));
+            resumeFrom(getNextIndexForInconsistency(sent.firstIndex, reply.getNextIndex()));
         }
     }
 
     /** Schedules a failed request to be resent. It may already have arrived, but duplicates are harmless. */
     private synchronized void sendAgain(Sent sent) {
         if (!sent.isHeartbeat() && sent.round == round) {
-            goOnFrom(Math.max(unanswered.getFirst().firstIndex, getFollower().getMatchIndex() + 1));
+            resumeFrom(Math.max(inFlight.getFirst().firstIndex, getFollower().getMatchIndex() + 1));
         }
     }
 
-    private void goOnFrom(long nextIndex) {
+    private void resumeFrom(long nextIndex) {
         round++;
-        isInStep = false;
-        unanswered.clear();
+        isLogMatched = false;
+        inFlight.clear();
         getFollower().setNextIndex(nextIndex);
     }
 
@@ -353,13 +353,13 @@ final class LogSender extends LogAppenderBase {
     private void install(SnapshotInfo snapshot) throws InterruptedException {
         setInstalling(true);
         try {
-            var pieces = newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot);
-            for (InstallSnapshotRequestProto piece : pieces) {
+            var chunks = newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot);
+            for (InstallSnapshotRequestProto chunk : chunks) {
                 if (!isRunning()) {
                     return;
                 }
-                InstallSnapshotReplyProto reply = send(piece);
-                if (!isTaken(reply)) {
+                InstallSnapshotReplyProto reply = send(chunk);
+                if (!isAccepted(reply)) {
                     return;
                 }
                 if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
@@ -379,21 +379,21 @@ final class LogSender extends LogAppenderBase {
         this.isInstalling = isInstalling;
         if (isInstalling) {
             round++;
-            isInStep = false;
-            unanswered.clear();
+            isLogMatched = false;
+            inFlight.clear();
         }
     }
 
-    private InstallSnapshotReplyProto send(InstallSnapshotRequestProto piece)
+    private InstallSnapshotReplyProto send(InstallSnapshotRequestProto chunk)
             throws InterruptedException, ExecutionException, InvalidProtocolBufferException {
         getFollower().updateLastRpcSendTime(false);
-        CompletableFuture<byte[]> answer = parts.link().call(PeerCalls.SNAPSHOT, piece.toByteArray());
-        InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(answer.get());
+        CompletableFuture<byte[]> response = parts.link().call(PeerCalls.SNAPSHOT, chunk.toByteArray());
+        InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(response.get());
         getFollower().updateLastRpcResponseTime();
         return reply;
     }
 
-    private boolean isTaken(InstallSnapshotReplyProto reply) {
+    private boolean isAccepted(InstallSnapshotReplyProto reply) {
         return switch (reply.getResult()) {
             case SUCCESS, IN_PROGRESS, ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> true;
             case NOT_LEADER -> {

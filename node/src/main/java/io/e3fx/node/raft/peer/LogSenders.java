@@ -28,9 +28,9 @@ public final class LogSenders {
      * Flow control settings.
      *
      * @param heartbeat the heartbeat interval
-     * @param mostUnanswered the maximum number of in-flight requests with entries
+     * @param maxInFlight the maximum number of in-flight requests with entries
      */
-    public record Pace(Duration heartbeat, int mostUnanswered) {}
+    public record Pace(Duration heartbeat, int maxInFlight) {}
 
     public LogSenders(PeerNetwork network, Pace pace, Measurements measurements) {
         this.network = network;
@@ -86,7 +86,7 @@ public final class LogSenders {
     public void committed(MemberId waiting) {
         for (LogSender sender : byFollower.values()) {
             if (sender.member().equals(waiting)) {
-                sender.tellCommit();
+                sender.sendCommitNow();
             } else {
                 sender.committed();
             }

@@ -14,7 +14,7 @@ import io.e3fx.node.peer.PeerException;
 import io.e3fx.node.peer.PeerException.Reason;
 import io.e3fx.node.peer.PeerServer;
 import io.e3fx.node.raft.log.SerialFollower;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Term;
 import io.e3fx.node.raft.peer.PeerMessages.View;
 import java.io.IOException;
@@ -42,7 +42,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  */
 public final class PeerCallHandler implements PeerServer.Service {
     private final ClusterId clusterId;
-    private final int mostBatchBytes;
+    private final int maxBatchBytes;
     private final Leader leader;
     private final Host host;
     private final SerialFollower ratis;
@@ -53,13 +53,13 @@ public final class PeerCallHandler implements PeerServer.Service {
      * The handler's dependencies and limits.
      *
      * @param clusterId messages for other clusters are rejected
-     * @param mostBatchBytes larger batches are rejected
+     * @param maxBatchBytes larger batches are rejected
      * @param appendReceived notified of each append request that has entries
      * @param hashes hashes this member's keys; must not block
      */
     public record Parts(
             ClusterId clusterId,
-            int mostBatchBytes,
+            int maxBatchBytes,
             Leader leader,
             Host host,
             ObjLongConsumer<MemberId> appendReceived,
@@ -67,7 +67,7 @@ public final class PeerCallHandler implements PeerServer.Service {
 
     public PeerCallHandler(Parts parts, SerialFollower ratis) {
         this.clusterId = parts.clusterId();
-        this.mostBatchBytes = parts.mostBatchBytes();
+        this.maxBatchBytes = parts.maxBatchBytes();
         this.leader = parts.leader();
         this.host = parts.host();
         this.ratis = ratis;
@@ -78,7 +78,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     /** The requests that only the leader serves. */
     public interface Leader {
         /** Appends a batch to the log; see {@link PeerLinks#propose}. */
-        CompletableFuture<Void> take(byte[] batch);
+        CompletableFuture<Void> appendBatch(byte[] batch);
 
         /**
          * Serves {@link PeerCalls#READ_INDEX} and sends the commit index to the follower. Fails with {@link
@@ -87,7 +87,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         CompletableFuture<Long> readIndex(MemberId follower);
 
         /** Transfers leadership; fails with {@link NotPossibleException} if the leader is unchanged. */
-        CompletableFuture<Void> handOver(MemberId member);
+        CompletableFuture<Void> transferLeadership(MemberId member);
 
         /** Fails with {@link NotCommittedException} if this member does not lead. */
         LeaseTimes leases();
@@ -98,12 +98,12 @@ public final class PeerCallHandler implements PeerServer.Service {
         MemberId member();
 
         /** Returns the reason to reject Ratis messages from {@code sender}, or empty to accept them. */
-        Optional<String> refusal(MemberId sender);
+        Optional<String> rejection(MemberId sender);
 
         /**
          * Responds to a handshake once the caller's data directory ID is persisted; fails if it cannot be persisted.
          */
-        CompletableFuture<View> meet(Introduction introduction);
+        CompletableFuture<View> onHandshake(Handshake handshake);
 
         Term term();
 
@@ -113,7 +113,7 @@ public final class PeerCallHandler implements PeerServer.Service {
 
     @Override
     public CompletableFuture<byte[]> serve(int kind, byte[] content) throws IOException {
-        CompletableFuture<byte[]> answer = switch (kind) {
+        CompletableFuture<byte[]> response = switch (kind) {
             case PeerCalls.VOTE -> {
                 var vote = RequestVoteRequestProto.parseFrom(content);
                 check(vote.getServerRequest());
@@ -121,37 +121,37 @@ public final class PeerCallHandler implements PeerServer.Service {
             }
             case PeerCalls.APPEND -> append(content);
             case PeerCalls.SNAPSHOT -> {
-                var piece = InstallSnapshotRequestProto.parseFrom(input(content));
-                check(piece.getServerRequest());
-                yield done(ratis.installSnapshot(piece));
+                var chunk = InstallSnapshotRequestProto.parseFrom(input(content));
+                check(chunk.getServerRequest());
+                yield done(ratis.installSnapshot(chunk));
             }
-            case PeerCalls.STAND -> {
-                var order = StartLeaderElectionRequestProto.parseFrom(content);
-                check(order.getServerRequest());
-                yield done(ratis.startLeaderElection(order));
+            case PeerCalls.START_ELECTION -> {
+                var command = StartLeaderElectionRequestProto.parseFrom(content);
+                check(command.getServerRequest());
+                yield done(ratis.startLeaderElection(command));
             }
             case PeerCalls.PROPOSE -> propose(content);
-            case PeerCalls.HAND_OVER ->
-                leader.handOver(new MemberId(numberOfCluster(content))).thenApply(_ -> new byte[0]);
-            case PeerCalls.INTRODUCE -> host.meet(introduced(content)).thenApply(View::toBytes);
+            case PeerCalls.TRANSFER_LEADERSHIP ->
+                leader.transferLeadership(new MemberId(numberOfCluster(content))).thenApply(_ -> new byte[0]);
+            case PeerCalls.HANDSHAKE -> host.onHandshake(parseHandshake(content)).thenApply(View::toBytes);
             case PeerCalls.TERM -> {
-                introduced(content);
+                parseHandshake(content);
                 yield CompletableFuture.completedFuture(host.term().toBytes());
             }
             case PeerCalls.READ_INDEX -> {
-                MemberId follower = introduced(content).from();
+                MemberId follower = parseHandshake(content).from();
                 yield leader.readIndex(follower).thenApply(PeerCallHandler::number);
             }
             case PeerCalls.RENEW_LEASE ->
                 leader.leases().renew(numberOfCluster(content)).thenApply(PeerCallHandler::time);
             case PeerCalls.LEASE_TIME_LEFT ->
-                leader.leases().left(numberOfCluster(content)).thenApply(PeerCallHandler::time);
-            case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(mostBatchBytes));
+                leader.leases().remaining(numberOfCluster(content)).thenApply(PeerCallHandler::time);
+            case PeerCalls.MAX_ENTRY_BYTES -> CompletableFuture.completedFuture(number(maxBatchBytes));
             case PeerCalls.HASH -> hash(content);
-            case PeerCalls.TELL -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
-            default -> throw refused("unknown call type in this protocol version: " + kind);
+            case PeerCalls.CLUSTER_INFO -> CompletableFuture.completedFuture(ClusterInfoCodec.encode(host.known()));
+            default -> throw rejected("unknown call type in this protocol version: " + kind);
         };
-        return answer.exceptionallyCompose(failure -> CompletableFuture.failedFuture(told(failure)));
+        return response.exceptionallyCompose(failure -> CompletableFuture.failedFuture(toPeerError(failure)));
     }
 
     private CompletableFuture<byte[]> append(byte[] content) throws IOException {
@@ -176,13 +176,13 @@ public final class PeerCallHandler implements PeerServer.Service {
 
     private MemberId check(RaftRpcRequestProto request) throws PeerException {
         if (!request.getReplyId().toStringUtf8().equals(host.member().text())) {
-            throw refused("this is member " + host.member());
+            throw rejected("this is member " + host.member());
         }
         MemberId sender = MemberId.parse(request.getRequestorId().toStringUtf8())
-                .orElseThrow(() -> refused("the sender is not a member"));
-        Optional<String> refusal = host.refusal(sender);
-        if (refusal.isPresent()) {
-            throw refused(refusal.get());
+                .orElseThrow(() -> rejected("the sender is not a member"));
+        Optional<String> rejection = host.rejection(sender);
+        if (rejection.isPresent()) {
+            throw rejected(rejection.get());
         }
         return sender;
     }
@@ -190,23 +190,23 @@ public final class PeerCallHandler implements PeerServer.Service {
     private CompletableFuture<byte[]> propose(byte[] content) throws PeerException {
         checkCluster(content);
         byte[] batch = Arrays.copyOfRange(content, Long.BYTES, content.length);
-        if (batch.length > mostBatchBytes) {
-            throw refused("the batch exceeds " + mostBatchBytes + " bytes");
+        if (batch.length > maxBatchBytes) {
+            throw rejected("the batch exceeds " + maxBatchBytes + " bytes");
         }
         try {
             // An invalid batch in the log would crash every member, on every restart.
             var _ = BatchCodec.decode(batch);
         } catch (RuntimeException e) {
-            throw refused("invalid batch for this protocol version");
+            throw rejected("invalid batch for this protocol version");
         }
         // The proposer gets the outcome when it applies the batch, so the response is empty.
-        return leader.take(batch).thenApply(_ -> new byte[0]);
+        return leader.appendBatch(batch).thenApply(_ -> new byte[0]);
     }
 
     private CompletableFuture<byte[]> hash(byte[] content) throws PeerException {
         checkCluster(content);
         if (content.length != 3 * Long.BYTES) {
-            throw refused("invalid call for this protocol version");
+            throw rejected("invalid call for this protocol version");
         }
         ByteBuffer in = ByteBuffer.wrap(content).position(Long.BYTES);
         return hashes.apply(new HashRequest(in.getLong(), in.getLong()))
@@ -217,33 +217,33 @@ public final class PeerCallHandler implements PeerServer.Service {
                                 .array());
     }
 
-    private Introduction introduced(byte[] content) throws PeerException {
-        Introduction introduction;
+    private Handshake parseHandshake(byte[] content) throws PeerException {
+        Handshake handshake;
         try {
-            introduction = Introduction.of(content);
+            handshake = Handshake.of(content);
         } catch (CorruptDataException e) {
-            throw refused("invalid handshake for this protocol version");
+            throw rejected("invalid handshake for this protocol version");
         }
-        if (!introduction.cluster().equals(clusterId)) {
-            throw refused("cluster ID mismatch");
+        if (!handshake.cluster().equals(clusterId)) {
+            throw rejected("cluster ID mismatch");
         }
-        if (!introduction.to().equals(host.member())) {
-            throw refused("this is member " + host.member());
+        if (!handshake.to().equals(host.member())) {
+            throw rejected("this is member " + host.member());
         }
-        return introduction;
+        return handshake;
     }
 
     private long numberOfCluster(byte[] content) throws PeerException {
         checkCluster(content);
         if (content.length != 2 * Long.BYTES) {
-            throw refused("invalid call for this protocol version");
+            throw rejected("invalid call for this protocol version");
         }
         return ByteBuffer.wrap(content).getLong(Long.BYTES);
     }
 
     private void checkCluster(byte[] content) throws PeerException {
         if (content.length < Long.BYTES || ByteBuffer.wrap(content).getLong() != clusterId.value()) {
-            throw refused("cluster ID mismatch");
+            throw rejected("cluster ID mismatch");
         }
     }
 
@@ -255,12 +255,12 @@ public final class PeerCallHandler implements PeerServer.Service {
         return time.map(left -> number(left.toMillis())).orElse(new byte[0]);
     }
 
-    private static PeerException refused(String why) {
-        return new PeerException(Reason.REFUSED, why);
+    private static PeerException rejected(String reason) {
+        return new PeerException(Reason.REJECTED, reason);
     }
 
     /** Maps a failure to the error sent to the caller, marking calls that definitely had no effect. */
-    private static Throwable told(Throwable failure) {
+    private static Throwable toPeerError(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return cause instanceof NotCommittedException || cause instanceof NotPossibleException

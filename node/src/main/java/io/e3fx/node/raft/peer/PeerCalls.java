@@ -3,14 +3,14 @@ package io.e3fx.node.raft.peer;
 /** The peer message kinds and their payloads. */
 public final class PeerCalls {
     /** The maximum response size, enough for the cluster info of thousands of members. */
-    public static final int MOST_ANSWER_BYTES = 1 << 20;
+    public static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     /** The first four kinds carry Ratis's own requests and replies. */
     static final int VOTE = 1;
 
     static final int APPEND = 2;
     static final int SNAPSHOT = 3;
-    static final int STAND = 4;
+    static final int START_ELECTION = 4;
 
     /** Request: the cluster ID (8 bytes) and a batch. Response: empty, once the leader has applied the batch. */
     static final int PROPOSE = 5;
@@ -19,16 +19,16 @@ public final class PeerCalls {
      * Transfers leadership. Request: the cluster ID and target member ID (8 bytes each). Response: empty, once Ratis
      * reports the transfer.
      */
-    static final int HAND_OVER = 6;
+    static final int TRANSFER_LEADERSHIP = 6;
 
-    /** Request: {@link PeerMessages.Introduction}. Response: {@link PeerMessages.View}. */
-    public static final int INTRODUCE = 7;
+    /** Request: {@link PeerMessages.Handshake}. Response: {@link PeerMessages.View}. */
+    public static final int HANDSHAKE = 7;
 
-    /** Request: {@link PeerMessages.Introduction}. Response: {@link PeerMessages.Term}. */
+    /** Request: {@link PeerMessages.Handshake}. Response: {@link PeerMessages.Term}. */
     static final int TERM = 8;
 
     /**
-     * Request, to the leader: {@link PeerMessages.Introduction}. Response: a Raft index (8 bytes) that covers every
+     * Request, to the leader: {@link PeerMessages.Handshake}. Response: a Raft index (8 bytes) that covers every
      * write acknowledged before the call.
      */
     static final int READ_INDEX = 9;
@@ -45,7 +45,7 @@ public final class PeerCalls {
     /**
      * Used by a process that is not a member yet. Request: empty. Response: {@link io.e3fx.node.machine.ClusterInfo}.
      */
-    public static final int TELL = 12;
+    public static final int CLUSTER_INFO = 12;
 
     /** Request: empty. Response: the maximum entry size that the member accepts (8 bytes). */
     static final int MAX_ENTRY_BYTES = 13;

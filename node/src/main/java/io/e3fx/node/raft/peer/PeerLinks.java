@@ -9,7 +9,7 @@ import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.peer.PeerException;
 import io.e3fx.node.peer.PeerLink;
 import io.e3fx.node.peer.PeerNetwork;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Term;
 import io.e3fx.node.raft.peer.PeerMessages.View;
 import java.nio.ByteBuffer;
@@ -32,13 +32,13 @@ public final class PeerLinks implements AutoCloseable {
      * The number of consecutive handshake timeouts that trigger a reconnect. A single timeout may be due to a pause of
      * this process.
      */
-    private static final int UNANSWERED = 2;
+    private static final int MAX_TIMEOUTS = 2;
 
     private final ClusterId clusterId;
     private final PeerNetwork network;
     private final Duration attempt;
     private final Map<MemberId, PeerLink> links = new ConcurrentHashMap<>();
-    private final Map<MemberId, Integer> unanswered = new ConcurrentHashMap<>();
+    private final Map<MemberId, Integer> timeoutCounts = new ConcurrentHashMap<>();
 
     /**
      * Creates the links, which connect on first use.
@@ -52,8 +52,8 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /** Calls a member; see {@link PeerLink#call}. */
-    CompletableFuture<byte[]> call(MemberId member, int kind, byte[] content, Duration most) {
-        return link(member).call(kind, content, most);
+    CompletableFuture<byte[]> call(MemberId member, int kind, byte[] content, Duration timeout) {
+        return link(member).call(kind, content, timeout);
     }
 
     private PeerLink link(MemberId member) {
@@ -73,16 +73,16 @@ public final class PeerLinks implements AutoCloseable {
         return link(leader)
                 .call(PeerCalls.PROPOSE, request)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        isSurelyNotDone(failure)
+                        hadNoEffect(failure)
                                 ? new NotCommittedException("the member that received the request is not the leader: "
                                         + failure.getMessage())
                                 : failure))
                 .thenApply(_ -> null);
     }
 
-    public CompletableFuture<View> introduce(MemberId to, Introduction introduction) {
-        return call(to, PeerCalls.INTRODUCE, introduction.toBytes(), attempt)
-                .whenComplete((_, failure) -> heard(to, failure))
+    public CompletableFuture<View> sendHandshake(MemberId to, Handshake handshake) {
+        return call(to, PeerCalls.HANDSHAKE, handshake.toBytes(), attempt)
+                .whenComplete((_, failure) -> onHandshakeResult(to, failure))
                 .thenApply(View::of);
     }
 
@@ -93,30 +93,30 @@ public final class PeerLinks implements AutoCloseable {
     public CompletableFuture<Boolean> rejectsEntry(MemberId member, int entryBytes) {
         return call(member, PeerCalls.MAX_ENTRY_BYTES, new byte[0], attempt)
                 .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong() < entryBytes)
-                .exceptionally(failure -> failure.getCause() instanceof PeerException told
-                        && told.reason() == PeerException.Reason.REFUSED);
+                .exceptionally(failure -> failure.getCause() instanceof PeerException error
+                        && error.reason() == PeerException.Reason.REJECTED);
     }
 
     /** Asks a member for a hash of its keys; fails if it does not respond in time, or is of a release without this call. */
-    public CompletableFuture<OptionalInt> hash(MemberId of, HashRequest request, Duration most) {
+    public CompletableFuture<OptionalInt> hash(MemberId of, HashRequest request, Duration timeout) {
         byte[] content = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(clusterId.value())
                 .putLong(request.revision())
                 .putLong(request.compactedRevision())
                 .array();
-        return call(of, PeerCalls.HASH, content, most)
+        return call(of, PeerCalls.HASH, content, timeout)
                 .thenApply(bytes -> bytes.length == 0
                         ? OptionalInt.empty()
                         : OptionalInt.of(ByteBuffer.wrap(bytes).getInt()));
     }
 
-    public CompletableFuture<Term> term(MemberId of, Introduction introduction, Duration most) {
-        return call(of, PeerCalls.TERM, introduction.toBytes(), most).thenApply(Term::of);
+    public CompletableFuture<Term> term(MemberId of, Handshake handshake, Duration timeout) {
+        return call(of, PeerCalls.TERM, handshake.toBytes(), timeout).thenApply(Term::of);
     }
 
     /** Requests a read index from the leader; see {@link PeerCalls#READ_INDEX}. */
-    public CompletableFuture<Long> readIndex(MemberId leader, Introduction introduction, Duration most) {
-        return call(leader, PeerCalls.READ_INDEX, introduction.toBytes(), most)
+    public CompletableFuture<Long> readIndex(MemberId leader, Handshake handshake, Duration timeout) {
+        return call(leader, PeerCalls.READ_INDEX, handshake.toBytes(), timeout)
                 .thenApply(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
 
@@ -129,20 +129,20 @@ public final class PeerLinks implements AutoCloseable {
             }
 
             @Override
-            public CompletableFuture<Optional<Duration>> left(long lease) {
+            public CompletableFuture<Optional<Duration>> remaining(long lease) {
                 return lease(leader, PeerCalls.LEASE_TIME_LEFT, lease);
             }
         };
     }
 
     private CompletableFuture<Optional<Duration>> lease(MemberId leader, int kind, long lease) {
-        return call(leader, kind, ofCluster(lease), attempt)
+        return call(leader, kind, withClusterId(lease), attempt)
                 .thenApply(bytes -> bytes.length == 0
                         ? Optional.empty()
                         : Optional.of(Duration.ofMillis(ByteBuffer.wrap(bytes).getLong())));
     }
 
-    private byte[] ofCluster(long number) {
+    private byte[] withClusterId(long number) {
         return ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(clusterId.value())
                 .putLong(number)
@@ -153,23 +153,23 @@ public final class PeerLinks implements AutoCloseable {
      * Reconnects after repeated handshake timeouts. A handshake needs no disk access or quorum, so a timeout indicates
      * a broken connection or an unavailable member.
      */
-    private void heard(MemberId from, @Nullable Throwable failure) {
+    private void onHandshakeResult(MemberId from, @Nullable Throwable failure) {
         if (!(failure instanceof TimeoutException)) {
-            unanswered.remove(from);
-        } else if (unanswered.merge(from, 1, Integer::sum) >= UNANSWERED) {
-            network.renew(from);
+            timeoutCounts.remove(from);
+        } else if (timeoutCounts.merge(from, 1, Integer::sum) >= MAX_TIMEOUTS) {
+            network.reconnect(from);
         }
     }
 
     /** Reconnects immediately to a previously unreachable member that has just called. */
-    public void isThere(MemberId member) {
-        network.hurry(member);
+    public void retryNow(MemberId member) {
+        network.retryNow(member);
     }
 
     /** Closes the connections to these members. */
     public void disconnect(Set<MemberId> members) {
         for (MemberId member : members) {
-            unanswered.remove(member);
+            timeoutCounts.remove(member);
             PeerLink link = links.remove(member);
             if (link != null) {
                 network.close(member, link);
@@ -177,21 +177,21 @@ public final class PeerLinks implements AutoCloseable {
         }
     }
 
-    /** Asks the leader to transfer leadership; see {@link PeerCallHandler.Leader#handOver}. */
-    public CompletableFuture<Void> handOver(MemberId leader, MemberId member, Duration most) {
-        return call(leader, PeerCalls.HAND_OVER, ofCluster(member.value()), most)
+    /** Asks the leader to transfer leadership; see {@link PeerCallHandler.Leader#transferLeadership}. */
+    public CompletableFuture<Void> transferLeadership(MemberId leader, MemberId member, Duration timeout) {
+        return call(leader, PeerCalls.TRANSFER_LEADERSHIP, withClusterId(member.value()), timeout)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        isSurelyNotDone(failure)
+                        hadNoEffect(failure)
                                 ? new NotPossibleException(String.valueOf(failure.getMessage()))
                                 : new TimeoutException("the leader did not respond: " + failure.getMessage())))
                 .thenApply(_ -> null);
     }
 
-    private static boolean isSurelyNotDone(Throwable failure) {
-        return failure instanceof PeerException told
-                && switch (told.reason()) {
+    private static boolean hadNoEffect(Throwable failure) {
+        return failure instanceof PeerException error
+                && switch (error.reason()) {
                     case NOT_SENT, NOT_DONE -> true;
-                    case LOST, REFUSED, FAILED -> false;
+                    case LOST, REJECTED, FAILED -> false;
                 };
     }
 

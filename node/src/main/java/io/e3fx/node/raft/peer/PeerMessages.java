@@ -26,7 +26,7 @@ public final class PeerMessages {
      * @param data the ID of the caller's data directory, which holds its votes
      * @param to the intended recipient
      */
-    public record Introduction(ClusterId cluster, MemberId from, DataId data, MemberId to) {
+    public record Handshake(ClusterId cluster, MemberId from, DataId data, MemberId to) {
         public byte[] toBytes() {
             return ByteBuffer.allocate(4 * Long.BYTES)
                     .putLong(cluster.value())
@@ -41,16 +41,16 @@ public final class PeerMessages {
          *
          * @throws CorruptDataException if the bytes are invalid
          */
-        static Introduction of(byte[] bytes) {
+        static Handshake of(byte[] bytes) {
             try {
                 ByteBuffer in = ByteBuffer.wrap(bytes);
-                Introduction introduction = new Introduction(
+                Handshake handshake = new Handshake(
                         new ClusterId(in.getLong()),
                         new MemberId(in.getLong()),
                         new DataId(in.getLong()),
                         new MemberId(in.getLong()));
                 end(in);
-                return introduction;
+                return handshake;
             } catch (BufferUnderflowException e) {
                 throw new CorruptDataException("truncated handshake", e);
             }

@@ -30,7 +30,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 /** The calls that Ratis makes on its transport. Thread-safe. */
 final class RaftRpc implements RaftServerRpc {
     /** The call timeout, which is longer than any election. */
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final PeerTransport.Parts parts;
     private final VoteRequests votes;
@@ -82,7 +82,7 @@ final class RaftRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return votes.ask(request);
+        return votes.requestVote(request);
     }
 
     private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
@@ -95,20 +95,20 @@ final class RaftRpc implements RaftServerRpc {
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.STAND, request));
+        return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.START_ELECTION, request));
     }
 
     private byte[] call(RaftRpcRequestProto header, int kind, MessageLite request) throws IOException {
         MemberId member = MemberId.parse(header.getReplyId().toStringUtf8())
                 .orElseThrow(() -> new IOException("the recipient is not a member"));
-        CompletableFuture<byte[]> answer = parts.links().call(member, kind, request.toByteArray(), LONGEST);
+        CompletableFuture<byte[]> response = parts.links().call(member, kind, request.toByteArray(), CALL_TIMEOUT);
         try {
-            return answer.get();
+            return response.get();
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (InterruptedException e) {
             // Ratis interrupts the call when the election round ends.
-            answer.cancel(false);
+            response.cancel(false);
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("timed out waiting for a response");
         }

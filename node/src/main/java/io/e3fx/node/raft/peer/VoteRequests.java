@@ -9,7 +9,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 /** Sends vote requests once this member is allowed to campaign. Thread-safe; may block until Ratis interrupts. */
 public final class VoteRequests {
     /** How long vote requests are retried while other initial members may not be allowed to vote yet. */
-    private static final Duration AMONG_FOUNDERS = Duration.ofMillis(500);
+    private static final Duration BOOTSTRAPPING = Duration.ofMillis(500);
 
     private static final Duration PAUSE = Duration.ofMillis(10);
 
@@ -39,19 +39,19 @@ public final class VoteRequests {
     /** Whether this member may ask for votes. Thread-safe. */
     @FunctionalInterface
     public interface Candidacy {
-        Standing standing();
+        Eligibility eligibility();
     }
 
     /** Whether a member may ask for votes. */
-    public enum Standing {
+    public enum Eligibility {
         /** The member is not a voter, or its peers have not recorded its data directory. */
-        REFUSED,
+        DENIED,
         /** The member must wait before it requests votes; see {@link FirstElection}. */
-        HELD_BACK,
+        DEFERRED,
         /** The member may request votes, but other initial members may not be ready to vote. */
-        AMONG_FOUNDERS,
+        BOOTSTRAPPING,
         /** The member may request votes. */
-        FREE
+        ALLOWED
     }
 
     VoteRequests(Sender sender, Candidacy candidacy, FirstElection first, Preparation preparation) {
@@ -62,11 +62,11 @@ public final class VoteRequests {
     }
 
     /** Requests one member's vote. */
-    RequestVoteReplyProto ask(RequestVoteRequestProto request) throws IOException {
-        first.isStanding();
-        awaitFreedom();
+    RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        first.onCampaign();
+        awaitEligibility();
         preparation.prepare(request);
-        long end = System.nanoTime() + AMONG_FOUNDERS.toNanos();
+        long end = System.nanoTime() + BOOTSTRAPPING.toNanos();
         while (true) {
             try {
                 return sender.send(request);
@@ -74,7 +74,7 @@ public final class VoteRequests {
                 throw e;
             } catch (IOException e) {
                 boolean isLate = System.nanoTime() - end >= 0;
-                if (isLate || candidacy.standing() != Standing.AMONG_FOUNDERS) {
+                if (isLate || candidacy.eligibility() != Eligibility.BOOTSTRAPPING) {
                     throw e;
                 }
             }
@@ -83,13 +83,13 @@ public final class VoteRequests {
     }
 
     /** Waits until this member may request votes, or until Ratis interrupts at the end of the election round. */
-    private void awaitFreedom() throws IOException {
-        Standing standing = candidacy.standing();
-        while (standing == Standing.HELD_BACK) {
+    private void awaitEligibility() throws IOException {
+        Eligibility eligibility = candidacy.eligibility();
+        while (eligibility == Eligibility.DEFERRED) {
             pause();
-            standing = candidacy.standing();
+            eligibility = candidacy.eligibility();
         }
-        if (standing == Standing.REFUSED) {
+        if (eligibility == Eligibility.DENIED) {
             throw new IOException("this member is not allowed to campaign");
         }
     }

@@ -12,14 +12,14 @@ public interface Measurements {
     void appendReceived(MemberId leader, long bytes);
 
     /** A follower responded to an append request with entries, which includes syncing them to disk. */
-    void appendAnswered(MemberId follower, Duration roundTrip);
+    void appendResponded(MemberId follower, Duration roundTrip);
 
-    void heartbeatAnswered(MemberId follower, Duration roundTrip);
+    void heartbeatResponded(MemberId follower, Duration roundTrip);
 
     /** A follower was unreachable, or did not respond to an append or heartbeat in time. */
     void appendFailed(MemberId follower);
 
-    void logForced(Duration took);
+    void logSynced(Duration took);
 
     void entryApplied(Duration took);
 

@@ -1,7 +1,7 @@
 package io.e3fx.node.raft.settings;
 
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.machine.Heap;
@@ -51,7 +51,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     /** How a member gets into its cluster. */
     public enum Entry {
         /** An initial member, which is a voter from the start. */
-        FOUNDED,
+        INITIAL,
         /** A member added later, which becomes a voter once it has caught up. */
         JOINED
     }
@@ -59,9 +59,9 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     /**
      * The cluster settings.
      *
-     * @param founders determines the cluster ID and the initial state
+     * @param initialMembers determines the cluster ID and the initial state
      */
-    public record Cluster(Founders founders, Reconfiguration reconfiguration) {}
+    public record Cluster(InitialMembers initialMembers, Reconfiguration reconfiguration) {}
 
     /** Which changes of the membership are allowed ({@code --strict-reconfig-check}). */
     public enum Reconfiguration {
@@ -78,9 +78,9 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
      * @param snapshots the snapshot directory
      * @param peers the file with the last known membership
      * @param snapshotEntries the number of entries that triggers a snapshot
-     * @param keptSnapshots the number of snapshots to retain; at least 1
+     * @param retainedSnapshots the number of snapshots to retain; at least 1
      */
-    public record Storage(Path log, Path snapshots, Path peers, long snapshotEntries, int keptSnapshots) {}
+    public record Storage(Path log, Path snapshots, Path peers, long snapshotEntries, int retainedSnapshots) {}
 
     /**
      * The Raft timeouts.
@@ -104,7 +104,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
          * Returns how long a read waits for a peer's response. A slower peer is probably down, and reading through the
          * log is then just as fast.
          */
-        public Duration question() {
+        public Duration readIndex() {
             return Duration.ofMillis(election.toMillis() / 2);
         }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -19,12 +19,12 @@ final class AdminFaultsWireTest extends WireTest {
     private static final String NONE = "{\"faults\":[],\"clockShiftMillis\":0}";
 
     @Test
-    void faultsBeginAreShownAndHealed() throws IOException {
-        assertThat(client.send("GET", FAULTS, TOKEN).answer().body()).isEqualTo(NONE);
+    void injectsListsAndClearsFaults() throws IOException {
+        assertThat(client.send("GET", FAULTS, TOKEN).response().body()).isEqualTo(NONE);
 
-        order("POST", FAULTS + "?effect=drop&lastingMillis=60000");
-        order("POST", FAULTS + "?effect=refuse&peer=ABC&direction=in&lastingMillis=60000");
-        Answer shown = order("POST", FAULTS + "?effect=delay&delayMillis=20&direction=out&lastingMillis=1000");
+        request("POST", FAULTS + "?effect=drop&lastingMillis=60000");
+        request("POST", FAULTS + "?effect=refuse&peer=ABC&direction=in&lastingMillis=60000");
+        Response shown = request("POST", FAULTS + "?effect=delay&delayMillis=20&direction=out&lastingMillis=1000");
 
         assertThat(shown.status()).isEqualTo(200);
         assertThat(shown.body())
@@ -33,15 +33,15 @@ final class AdminFaultsWireTest extends WireTest {
                         + "\\{\"effect\":\"refuse\",\"peer\":\"abc\",\"direction\":\"in\",\"remainingMillis\":5\\d{4}},"
                         + "\\{\"effect\":\"delay\",\"delayMillis\":20,\"direction\":\"out\",\"remainingMillis\":\\d{1,3}}"
                         + "],\"clockShiftMillis\":0}");
-        assertThat(order("DELETE", FAULTS).body()).isEqualTo(NONE);
+        assertThat(request("DELETE", FAULTS).body()).isEqualTo(NONE);
         assertThat(node.faults().traffic().active()).isEmpty();
     }
 
     @Test
-    void theClockGoesWrongAndRightAgain() throws IOException {
-        assertThat(order("POST", CLOCK + "?shiftMillis=-90000").body())
+    void setsAndClearsClockSkew() throws IOException {
+        assertThat(request("POST", CLOCK + "?shiftMillis=-90000").body())
                 .isEqualTo("{\"faults\":[],\"clockShiftMillis\":-90000}");
-        assertThat(order("POST", CLOCK + "?shiftMillis=0").body()).isEqualTo(NONE);
+        assertThat(request("POST", CLOCK + "?shiftMillis=0").body()).isEqualTo(NONE);
     }
 
     @ParameterizedTest
@@ -60,36 +60,36 @@ final class AdminFaultsWireTest extends WireTest {
                     clock, shiftMillis must be a number from -31622400000 to 31622400000
                     clock?shiftMillis=x, shiftMillis must be a number from -31622400000 to 31622400000
                     """)
-    void anOrderThatMakesNoSenseChangesNothing(String order, String message) throws IOException {
-        Answer answer = order("POST", "/e3fx/v1/admin/" + order);
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body()).isEqualTo("{\"message\":\"" + message + "\"}");
-        assertThat(order("GET", FAULTS).body()).isEqualTo(NONE);
+    void invalidRequestChangesNothing(String request, String message) throws IOException {
+        Response response = request("POST", "/e3fx/v1/admin/" + request);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.body()).isEqualTo("{\"message\":\"" + message + "\"}");
+        assertThat(request("GET", FAULTS).body()).isEqualTo(NONE);
     }
 
     @Test
-    void itIsForThoseWithTheTokenAndByTheRightMethods() throws IOException {
-        assertThat(client.send("POST", CLOCK + "?shiftMillis=5").answer().status())
+    void requiresTokenAndAllowedMethod() throws IOException {
+        assertThat(client.send("POST", CLOCK + "?shiftMillis=5").response().status())
                 .isEqualTo(401);
-        assertThat(client.send("DELETE", FAULTS).answer().status()).isEqualTo(401);
-        assertThat(order("PUT", FAULTS).status()).isEqualTo(405);
-        assertThat(order("GET", CLOCK).status()).isEqualTo(405);
+        assertThat(client.send("DELETE", FAULTS).response().status()).isEqualTo(401);
+        assertThat(request("PUT", FAULTS).status()).isEqualTo(405);
+        assertThat(request("GET", CLOCK).status()).isEqualTo(405);
     }
 
     @Test
-    void aMemberThatWasNotMadeForItRefuses() throws IOException {
+    void rejectsRequestsWhenFaultInjectionIsDisabled() throws IOException {
         try (InMemoryNode usual = InMemoryNode.startWithoutFaults();
                 RawClient other = new RawClient(usual.port())) {
             for (String path : new String[] {FAULTS, CLOCK + "?shiftMillis=5"}) {
-                Answer answer = other.send("POST", path, TOKEN).answer();
-                assertThat(answer.status()).isEqualTo(409);
-                assertThat(answer.body())
+                Response response = other.send("POST", path, TOKEN).response();
+                assertThat(response.status()).isEqualTo(409);
+                assertThat(response.body())
                         .isEqualTo("{\"message\":\"this member was started without --fault-injection\"}");
             }
         }
     }
 
-    private Answer order(String method, String target) throws IOException {
-        return client.send(method, target, TOKEN).answer();
+    private Response request(String method, String target) throws IOException {
+        return client.send(method, target, TOKEN).response();
     }
 }

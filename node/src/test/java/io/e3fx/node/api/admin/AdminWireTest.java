@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.NotPossibleException;
@@ -25,11 +25,11 @@ final class AdminWireTest extends WireTest {
     private static final String INSUFFICIENT = "{\"message\":\"Insufficient credentials\"}";
 
     @Test
-    void theTokenOpensIt() throws IOException {
-        Answer answer = client.send("GET", RAFT, TOKEN).answer();
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.body())
+    void tokenGrantsAccess() throws IOException {
+        Response response = client.send("GET", RAFT, TOKEN).response();
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.body())
                 .matches("\\{\"member\":\"8e9e05c52164694d\",\"role\":\"leader\","
                         + "\"leader\":\"8e9e05c52164694d\",\"raftTerm\":1,\"leaderSince\":\"[^\"]+Z\","
                         + "\"leaderChanges\":2,\"uptimeMillis\":\\d+,\"etcdIndex\":3,"
@@ -41,12 +41,12 @@ final class AdminWireTest extends WireTest {
     }
 
     @Test
-    void aBarrierIsCommittedAndChangesNoIndexOfTheKeys() throws IOException {
-        Answer answer = client.send("POST", "/e3fx/v1/admin/barrier", TOKEN).answer();
+    void barrierCommitsWithoutChangingEtcdIndex() throws IOException {
+        Response response = client.send("POST", "/e3fx/v1/admin/barrier", TOKEN).response();
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).matches("\\{\"raftIndex\":\\d+}");
-        assertThat(client.send("GET", RAFT, TOKEN).answer().body()).contains("\"etcdIndex\":3,");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).matches("\\{\"raftIndex\":\\d+}");
+        assertThat(client.send("GET", RAFT, TOKEN).response().body()).contains("\"etcdIndex\":3,");
     }
 
     @ParameterizedTest
@@ -60,25 +60,25 @@ final class AdminWireTest extends WireTest {
                 "Authorization: Basic cm9vdDpwdw==",
                 "Authorization: 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
             })
-    void withoutTheTokenItIsClosedAndSaysNothing(String header) throws IOException {
+    void rejectsMissingTokenWithoutDetails(String header) throws IOException {
         for (String path : new String[] {RAFT, "/e3fx/v1/admin", "/e3fx/v1/admin/nothing"}) {
-            Answer answer = client.send("GET", path, header).answer();
-            assertThat(answer.status()).isEqualTo(401);
-            assertThat(answer.body()).isEqualTo(INSUFFICIENT);
-            assertThat(answer.headers()).doesNotContainKey("WWW-Authenticate");
+            Response response = client.send("GET", path, header).response();
+            assertThat(response.status()).isEqualTo(401);
+            assertThat(response.body()).isEqualTo(INSUFFICIENT);
+            assertThat(response.headers()).doesNotContainKey("WWW-Authenticate");
         }
-        assertThat(client.send("POST", LEADER, header).answer().status()).isEqualTo(401);
+        assertThat(client.send("POST", LEADER, header).response().status()).isEqualTo(401);
         assertThat(node.administration().madeLeader()).isEmpty();
     }
 
     @Test
-    void aTokenThatDiffersInOneDigitIsWrong() throws IOException {
+    void rejectsTokenThatDiffersInOneDigit() throws IOException {
         for (int i = 0; i < InMemoryNode.TOKEN.length(); i++) {
             StringBuilder wrong = new StringBuilder(InMemoryNode.TOKEN);
             wrong.setCharAt(i, 'x');
-            Answer answer =
-                    client.send("GET", RAFT, "Authorization: Bearer " + wrong).answer();
-            assertThat(answer.status()).isEqualTo(401);
+            Response response =
+                    client.send("GET", RAFT, "Authorization: Bearer " + wrong).response();
+            assertThat(response.status()).isEqualTo(401);
         }
     }
 
@@ -91,136 +91,136 @@ final class AdminWireTest extends WireTest {
                 "Sec-Fetch-Site: same-origin",
                 "Sec-Fetch-Site: none"
             })
-    void aPageNeverGetsInEvenWithTheToken(String header) throws IOException {
+    void rejectsWebPagesEvenWithToken(String header) throws IOException {
         for (String method : new String[] {"GET", "POST", "OPTIONS"}) {
-            Answer answer = client.send(method, RAFT, TOKEN, header).answer();
-            assertThat(answer.status()).isEqualTo(403);
-            assertThat(answer.headers())
+            Response response = client.send(method, RAFT, TOKEN, header).response();
+            assertThat(response.status()).isEqualTo(403);
+            assertThat(response.headers())
                     .doesNotContainKeys("Access-Control-Allow-Origin", "Access-Control-Allow-Headers");
         }
     }
 
     @Test
-    void answersCarryNoCorsHeaders() throws IOException {
-        assertThat(client.send("GET", RAFT, TOKEN).answer().headers()).doesNotContainKey("Access-Control-Allow-Origin");
+    void responsesHaveNoCorsHeaders() throws IOException {
+        assertThat(client.send("GET", RAFT, TOKEN).response().headers()).doesNotContainKey("Access-Control-Allow-Origin");
     }
 
     @Test
-    void whileAuthIsOnRootGetsInAndOthersDoNot() throws IOException {
+    void acceptsOnlyRootUsersWhileAuthIsEnabled() throws IOException {
         put("/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}");
         put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"pw\"}");
-        assertThat(client.send("PUT", "/v2/auth/enable").answer().status()).isEqualTo(200);
+        assertThat(client.send("PUT", "/v2/auth/enable").response().status()).isEqualTo(200);
 
         assertThat(statusAs("root:pw")).isEqualTo(200);
         assertThat(statusAs("root:wrong")).isEqualTo(401);
         assertThat(statusAs("al:pw")).isEqualTo(401);
-        assertThat(client.send("GET", RAFT).answer().status()).isEqualTo(401);
-        assertThat(client.send("GET", RAFT, TOKEN).answer().status()).isEqualTo(200);
+        assertThat(client.send("GET", RAFT).response().status()).isEqualTo(401);
+        assertThat(client.send("GET", RAFT, TOKEN).response().status()).isEqualTo(200);
     }
 
     @Test
-    void whileAuthIsOffNobodyIsRoot() throws IOException {
+    void rejectsRootCredentialsWhileAuthIsDisabled() throws IOException {
         put("/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}");
         assertThat(statusAs("root:pw")).isEqualTo(401);
     }
 
     @Test
-    void changesAreMadeByPostAlone() throws IOException {
+    void changesRequirePost() throws IOException {
         for (String path : new String[] {LEADER, SNAPSHOT}) {
             for (String method : new String[] {"GET", "PUT", "DELETE"}) {
-                Answer answer = client.send(method, path, TOKEN).answer();
-                assertThat(answer.status()).isEqualTo(405);
-                assertThat(answer.header("Allow")).isEqualTo("POST");
+                Response response = client.send(method, path, TOKEN).response();
+                assertThat(response.status()).isEqualTo(405);
+                assertThat(response.header("Allow")).isEqualTo("POST");
             }
         }
-        Answer answer = client.send("POST", RAFT, TOKEN).answer();
-        assertThat(answer.status()).isEqualTo(405);
-        assertThat(answer.header("Allow")).isEqualTo("GET");
+        Response response = client.send("POST", RAFT, TOKEN).response();
+        assertThat(response.status()).isEqualTo(405);
+        assertThat(response.header("Allow")).isEqualTo("GET");
         assertThat(node.administration().madeLeader()).isEmpty();
     }
 
     @Test
-    void thisMemberIsMadeLeaderUnlessAnotherIsNamed() throws IOException {
-        Answer answer = client.send("POST", LEADER, TOKEN).answer();
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("{\"leader\":\"8e9e05c52164694d\",\"raftTerm\":1}");
+    void leadershipTransferDefaultsToThisMember() throws IOException {
+        Response response = client.send("POST", LEADER, TOKEN).response();
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("{\"leader\":\"8e9e05c52164694d\",\"raftTerm\":1}");
         assertThat(node.administration().madeLeader()).isEqualTo(MemberId.parse("8e9e05c52164694d"));
 
         assertThat(client.send("POST", LEADER + "?member=8E9E05C52164694D", TOKEN)
-                        .answer()
+                        .response()
                         .status())
                 .isEqualTo(200);
     }
 
     @Test
-    void whoIsNoMemberIsNotMadeLeader() throws IOException {
-        Answer unknown = client.send("POST", LEADER + "?member=7", TOKEN).answer();
+    void rejectsLeadershipTransferToNonMember() throws IOException {
+        Response unknown = client.send("POST", LEADER + "?member=7", TOKEN).response();
         assertThat(unknown.status()).isEqualTo(404);
         assertThat(unknown.body()).isEqualTo("{\"message\":\"No such member: 7\"}");
         for (String query : new String[] {"member=", "member=x", "member=%zz", "member=1;2"}) {
-            Answer answer = client.send("POST", LEADER + "?" + query, TOKEN).answer();
-            assertThat(answer.status()).isEqualTo(400);
+            Response response = client.send("POST", LEADER + "?" + query, TOKEN).response();
+            assertThat(response.status()).isEqualTo(400);
         }
         assertThat(node.administration().madeLeader()).isEmpty();
     }
 
     @Test
-    void aSnapshotIsTakenAndItsIndexTold() throws IOException {
-        Answer answer = client.send("POST", SNAPSHOT, TOKEN).answer();
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("{\"raftIndex\":5,\"file\":\"m1.etcd/a \\\"b\\\".snap\"}");
+    void takesSnapshotAndReturnsItsIndex() throws IOException {
+        Response response = client.send("POST", SNAPSHOT, TOKEN).response();
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("{\"raftIndex\":5,\"file\":\"m1.etcd/a \\\"b\\\".snap\"}");
     }
 
     @Test
-    void whatIsNotPossibleIsAConflictWithItsReason() throws IOException {
+    void impossibleOperationReturns409WithReason() throws IOException {
         node.administration().failWith(new NotPossibleException("this member is stopping"));
-        Answer answer = client.send("POST", SNAPSHOT, TOKEN).answer();
-        assertThat(answer.status()).isEqualTo(409);
-        assertThat(answer.body()).isEqualTo("{\"message\":\"this member is stopping\"}");
-        assertThat(client.send("POST", LEADER, TOKEN).answer().status()).isEqualTo(409);
+        Response response = client.send("POST", SNAPSHOT, TOKEN).response();
+        assertThat(response.status()).isEqualTo(409);
+        assertThat(response.body()).isEqualTo("{\"message\":\"this member is stopping\"}");
+        assertThat(client.send("POST", LEADER, TOKEN).response().status()).isEqualTo(409);
     }
 
     @Test
-    void whatIsNotKnownInTimeIsSaid() throws IOException {
+    void timeoutReturns504() throws IOException {
         node.administration().failWith(new TimeoutException("not seen to lead"));
-        Answer answer = client.send("POST", LEADER, TOKEN).answer();
-        assertThat(answer.status()).isEqualTo(504);
-        assertThat(answer.body()).isEqualTo("{\"message\":\"not seen to lead\"}");
+        Response response = client.send("POST", LEADER, TOKEN).response();
+        assertThat(response.status()).isEqualTo(504);
+        assertThat(response.body()).isEqualTo("{\"message\":\"not seen to lead\"}");
     }
 
     @Test
-    void aDiskThatRefusesIsAFailureOfOurs() throws IOException {
+    void diskFailureReturns500() throws IOException {
         node.administration().failWith(new IOException("no space left"));
-        assertThat(client.send("POST", SNAPSHOT, TOKEN).answer().status()).isEqualTo(500);
+        assertThat(client.send("POST", SNAPSHOT, TOKEN).response().status()).isEqualTo(500);
     }
 
     @Test
-    void theTokenIsShownNowhere() throws IOException {
+    void neverExposesToken() throws IOException {
         for (String path : new String[] {"/debug/vars", "/metrics", "/v2/stats/self"}) {
-            assertThat(client.send("GET", path).answer().body()).doesNotContain(InMemoryNode.TOKEN);
+            assertThat(client.send("GET", path).response().body()).doesNotContain(InMemoryNode.TOKEN);
         }
         assertThat(new AdminToken(InMemoryNode.TOKEN)).hasToString("AdminToken[]");
     }
 
     @Test
-    void itIsServedWithoutTheV2ApiToo() throws IOException {
+    void isAvailableWithV2Disabled() throws IOException {
         try (InMemoryNode bare = InMemoryNode.startWithoutV2();
                 RawClient other = new RawClient(bare.port())) {
-            assertThat(other.send("GET", RAFT, TOKEN).answer().status()).isEqualTo(200);
+            assertThat(other.send("GET", RAFT, TOKEN).response().status()).isEqualTo(200);
         }
     }
 
     private int statusAs(String userAndPassword) throws IOException {
         String encoded = Base64.getEncoder().encodeToString(userAndPassword.getBytes(UTF_8));
         return client.send("GET", RAFT, "Authorization: Basic " + encoded)
-                .answer()
+                .response()
                 .status();
     }
 
     private void put(String path, String json) throws IOException {
-        Answer answer = client.sendRaw("PUT %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s"
+        Response response = client.sendRaw("PUT %s HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s"
                         .formatted(path, json.length(), json))
-                .answer();
-        assertThat(answer.status()).isEqualTo(201);
+                .response();
+        assertThat(response.status()).isEqualTo(201);
     }
 }

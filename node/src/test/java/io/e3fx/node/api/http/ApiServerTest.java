@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.machine.NotCommittedException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,48 +25,48 @@ final class ApiServerTest {
     void membersAreListedAndTheLeaderIsOneOfThem() throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
-            Answer list = client.send("GET", "/v2/members").answer();
+            Response list = client.send("GET", "/v2/members").response();
             assertThat(list.body()).isEqualTo("{\"members\":[" + MEMBER + "]}\n");
             assertThat(list.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
             assertThat(list.header("X-Etcd-Index")).isEqualTo("absent");
-            assertThat(client.send("GET", "/v2/members/").answer().body()).isEqualTo(list.body());
-            assertThat(client.send("GET", "/v2/members/leader").answer().body()).isEqualTo(MEMBER + "\n");
-            assertThat(client.send("GET", "/v2/machines").answer().body()).isEqualTo("http://127.0.0.1:0");
+            assertThat(client.send("GET", "/v2/members/").response().body()).isEqualTo(list.body());
+            assertThat(client.send("GET", "/v2/members/leader").response().body()).isEqualTo(MEMBER + "\n");
+            assertThat(client.send("GET", "/v2/machines").response().body()).isEqualTo("http://127.0.0.1:0");
 
             node.consensus().loseLeader();
-            Answer noLeader = client.send("GET", "/v2/members/leader").answer();
+            Response noLeader = client.send("GET", "/v2/members/leader").response();
             assertThat(noLeader.status()).isEqualTo(503);
             assertThat(noLeader.body()).isEqualTo("{\"message\":\"During election\"}");
         }
     }
 
     @Test
-    void healthIsAQuorumThatAnswers() throws IOException {
+    void healthRequiresQuorum() throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
-            Answer good = client.send("GET", "/health").answer();
+            Response good = client.send("GET", "/health").response();
             assertThat(good.status()).isEqualTo(200);
             assertThat(good.body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
             assertThat(good.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
 
             node.consensus().failWith(new NotCommittedException("no quorum"));
-            Answer bad = client.send("GET", "/health").answer();
+            Response bad = client.send("GET", "/health").response();
             assertThat(bad.status()).isEqualTo(503);
             assertThat(bad.body())
                     .isEqualTo("{\"health\":\"false\",\"reason\":\"RANGE ERROR:etcdserver: request timed out\"}\n");
 
             node.consensus().loseLeader();
-            assertThat(client.send("GET", "/health").answer().status()).isEqualTo(503);
+            assertThat(client.send("GET", "/health").response().status()).isEqualTo(503);
         }
     }
 
     @Test
-    void aMemberTellsOfItself() throws IOException {
+    void reportsVersionAndSelfStats() throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
-            assertThat(client.send("GET", "/version").answer().body())
+            assertThat(client.send("GET", "/version").response().body())
                     .isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
-            assertThat(client.send("GET", "/v2/stats/self").answer().body())
+            assertThat(client.send("GET", "/v2/stats/self").response().body())
                     .matches("\\{\"name\":\"default\",\"id\":\"8e9e05c52164694d\","
                             + "\"state\":\"StateLeader\",\"startTime\":\"[-0-9T:.]+Z\","
                             + "\"leaderInfo\":\\{\"leader\":\"8e9e05c52164694d\","
@@ -91,48 +91,48 @@ final class ApiServerTest {
     void otherMethodsAreNotAllowed(String method, String target, String allowed) throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
-            Answer answer = client.send(method, target).head();
-            assertThat(answer.status()).isEqualTo(405);
-            assertThat(answer.header("Allow")).isEqualTo(allowed);
+            Response response = client.send(method, target).head();
+            assertThat(response.status()).isEqualTo(405);
+            assertThat(response.header("Allow")).isEqualTo(allowed);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/v2/keys", "/v2/members", "/v2/machines", "/v2/stats/self", "/v2/x"})
-    void withoutV2ItsPathsAreNotThere(String target) throws IOException {
+    void v2PathsReturn404WhenV2IsDisabled(String target) throws IOException {
         try (InMemoryNode node = InMemoryNode.startWithoutV2();
                 RawClient client = new RawClient(node.port())) {
-            Answer answer = client.send("GET", target).answer();
-            assertThat(answer.status()).isEqualTo(404);
-            assertThat(answer.body()).isEqualTo("404 page not found\n");
-            assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
-            assertThat(client.send("GET", "/health").answer().status()).isEqualTo(200);
+            Response response = client.send("GET", target).response();
+            assertThat(response.status()).isEqualTo(404);
+            assertThat(response.body()).isEqualTo("404 page not found\n");
+            assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
+            assertThat(client.send("GET", "/health").response().status()).isEqualTo(200);
         }
     }
 
     @Test
-    void aListingOfAnySizeArrivesWhole() throws IOException {
+    void deliversLargeListingCompletely() throws IOException {
         try (InMemoryNode node = start();
                 RawClient client = new RawClient(node.port())) {
             String value = "x".repeat(1000);
             for (int i = 0; i < 2000; i++) {
                 client.sendForm("PUT", "/v2/keys/d/k" + i + "?noValueOnSuccess=1", "value=" + value);
-                assertThat(client.answer().status()).isEqualTo(201);
+                assertThat(client.response().status()).isEqualTo(201);
             }
 
-            Answer answer = client.send("GET", "/v2/keys/d").answer();
+            Response response = client.send("GET", "/v2/keys/d").response();
 
-            assertThat(answer.header("Transfer-Encoding")).isEqualTo("chunked");
-            assertThat(answer.header("X-Etcd-Index")).isEqualTo("2003");
-            assertThat(answer.body().split("\"key\"", -1)).hasSize(2002);
-            assertThat(answer.body()).endsWith("\"modifiedIndex\":4,\"createdIndex\":4}}\n");
+            assertThat(response.header("Transfer-Encoding")).isEqualTo("chunked");
+            assertThat(response.header("X-Etcd-Index")).isEqualTo("2003");
+            assertThat(response.body().split("\"key\"", -1)).hasSize(2002);
+            assertThat(response.body()).endsWith("\"modifiedIndex\":4,\"createdIndex\":4}}\n");
             assertThat(client.send("HEAD", "/v2/keys/d").head().status()).isEqualTo(200);
-            assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
+            assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
         }
     }
 
     @Test
-    void aPortInUseIsOneLineInEtcdsWords() throws IOException {
+    void reportsPortInUseLikeEtcd() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             assertThatThrownBy(() -> InMemoryNode.start(port))
@@ -142,7 +142,7 @@ final class ApiServerTest {
     }
 
     @Test
-    void eachStartTakesAFreePort() throws IOException {
+    void bindsFreePortOnEachStart() throws IOException {
         Set<Integer> ports = new HashSet<>();
         try (InMemoryNode one = start();
                 InMemoryNode other = start()) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The expectations match the credentials that a real etcd accepted and rejected. */
 class BasicCredentialsTest {
     @Test
-    void withoutAHeaderOrWithAnEmptyOneNothingIsSaid() {
+    void missingOrEmptyHeaderMeansNoCredentials() {
         assertThat(of("")).isEqualTo(new BasicCredentials.None());
     }
 
@@ -50,12 +50,12 @@ class BasicCredentialsTest {
                 "Basic cm9vdDpw\u00e9",
                 "Bearer cm9vdDpw",
             })
-    void whatIsNotUnderstoodIsMalformed(String header) {
+    void unparsableHeaderIsMalformed(String header) {
         assertThat(of(header)).isEqualTo(new BasicCredentials.Malformed());
     }
 
     @Test
-    void passwordIsAnyBytes() {
+    void passwordMayContainAnyBytes() {
         byte[] both = "a:\u0000\u00ff".getBytes(ISO_8859_1);
 
         assertThat(of("Basic " + Base64.getEncoder().encodeToString(both)))
@@ -65,7 +65,7 @@ class BasicCredentialsTest {
     }
 
     @Test
-    void nothingIsShown() {
+    void toStringHidesCredentials() {
         assertThat(of("Basic " + encoded("root:hunter2"))).hasToString("Basic[]");
     }
 

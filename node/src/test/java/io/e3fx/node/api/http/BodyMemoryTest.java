@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.api.v2.V2Limits;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** Large bodies share a memory budget. A request whose body does not fit is rejected without being executed. */
 final class BodyMemoryTest {
-    private static final int ROOM = 100_000;
+    private static final int CAPACITY = 100_000;
     private static final String LONG = "value=" + "x".repeat(60_000);
-    private static final String NO_ROOM = """
+    private static final String NO_CAPACITY = """
             {"errorCode":300,"message":"Raft Internal Error","cause":"too many concurrent large requests: try again","index":0}
             """;
 
@@ -27,7 +27,7 @@ final class BodyMemoryTest {
     @BeforeEach
     void start() throws IOException {
         ApiLimits usual = ApiLimits.DEFAULT;
-        node = InMemoryNode.start(new ApiLimits(ROOM, usual.head(), usual.idle(), usual.rpc()), V2Limits.DEFAULT);
+        node = InMemoryNode.start(new ApiLimits(CAPACITY, usual.head(), usual.idle(), usual.rpc()), V2Limits.DEFAULT);
         first = new RawClient(node.port());
         second = new RawClient(node.port());
     }
@@ -40,29 +40,29 @@ final class BodyMemoryTest {
     }
 
     @Test
-    void aBodyForWhichOthersLeaveNoRoomIsRefusedAndShortOnesAreNot() throws IOException {
-        assertThat(holdRoom().body()).isEqualTo(NO_ROOM);
-        assertThat(second.send("GET", "/v2/keys/second").answer().status()).isEqualTo(404);
+    void rejectsOnlyLargeBodiesWhenBudgetIsExhausted() throws IOException {
+        assertThat(occupyBudget().body()).isEqualTo(NO_CAPACITY);
+        assertThat(second.send("GET", "/v2/keys/second").response().status()).isEqualTo(404);
         String shortForm = "value=" + "x".repeat(8_000);
-        assertThat(second.sendForm("PUT", "/v2/keys/short", shortForm).answer().status())
+        assertThat(second.sendForm("PUT", "/v2/keys/short", shortForm).response().status())
                 .isEqualTo(201);
         String json = "{\"user\":\"ann\",\"password\":\"" + "x".repeat(60_000) + "\"}";
-        Answer refused = second.send("PUT", "/v2/auth/users/ann", "Content-Length: " + json.length())
+        Response rejected = second.send("PUT", "/v2/auth/users/ann", "Content-Length: " + json.length())
                 .sendRaw(json)
-                .answer();
-        assertThat(refused.status()).isEqualTo(503);
-        assertThat(refused.body()).isEqualTo("{\"message\":\"too many concurrent large requests: try again\"}");
+                .response();
+        assertThat(rejected.status()).isEqualTo(503);
+        assertThat(rejected.body()).isEqualTo("{\"message\":\"too many concurrent large requests: try again\"}");
 
         first.sendRaw(LONG.substring(50_000));
-        assertThat(first.answer().status()).isEqualTo(201);
-        assertThat(second.sendForm("PUT", "/v2/keys/second", LONG).answer().status())
+        assertThat(first.response().status()).isEqualTo(201);
+        assertThat(second.sendForm("PUT", "/v2/keys/second", LONG).response().status())
                 .isEqualTo(201);
     }
 
     @Test
-    void aClientThatGoesInTheMiddleOfItsBodyGivesItsRoomBack() throws IOException {
-        second.sendForm("PUT", "/v2/keys/probe", LONG).answer();
-        holdRoom();
+    void releasesMemoryWhenClientDisconnectsMidBody() throws IOException {
+        second.sendForm("PUT", "/v2/keys/probe", LONG).response();
+        occupyBudget();
 
         first.close();
 
@@ -70,34 +70,34 @@ final class BodyMemoryTest {
     }
 
     @Test
-    void theRoomIsTakenToTheLastByteAndGivenBack() {
+    void reservesAndReleasesExactBudget() {
         BodyMemory memory = new BodyMemory(10);
-        assertThat(memory.take(10)).isTrue();
-        assertThat(memory.take(1)).isFalse();
-        memory.giveBack(10);
+        assertThat(memory.tryReserve(10)).isTrue();
+        assertThat(memory.tryReserve(1)).isFalse();
+        memory.release(10);
         assertThat(memory.heldBytes()).isZero();
     }
 
     @Test
-    void aBodyThatIsTooLongGivesItsRoomBackAtOnce() throws IOException {
+    void releasesMemoryOfOversizedBodyImmediately() throws IOException {
         String tooLong = "value=" + "x".repeat(V2Limits.DEFAULT.form().bytes());
-        assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).answer().status())
+        assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).response().status())
                 .isEqualTo(500);
-        assertThat(first.sendForm("PUT", "/v2/keys/a", LONG).answer().status()).isEqualTo(201);
+        assertThat(first.sendForm("PUT", "/v2/keys/a", LONG).response().status()).isEqualTo(201);
     }
 
     /**
      * Occupies the budget with half a body and returns the rejection of a probe request. Retries, because the probe may
      * arrive first and cause the half body to be rejected instead.
      */
-    private Answer holdRoom() throws IOException {
+    private Response occupyBudget() throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (true) {
             sendHalf();
-            for (int look = 0; look < 20; look++) {
-                Answer answer = second.sendForm("PUT", "/v2/keys/probe", LONG).answer();
-                if (answer.status() == 500) {
-                    return answer;
+            for (int attempt = 0; attempt < 20; attempt++) {
+                Response response = second.sendForm("PUT", "/v2/keys/probe", LONG).response();
+                if (response.status() == 500) {
+                    return response;
                 }
             }
             assertThat(System.nanoTime()).as("nobody is refused").isLessThan(end);
@@ -118,8 +118,8 @@ final class BodyMemoryTest {
     private void awaitStatus(int status) throws IOException {
         long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
         while (true) {
-            Answer answer = second.sendForm("PUT", "/v2/keys/probe", LONG).answer();
-            if (answer.status() == status) {
+            Response response = second.sendForm("PUT", "/v2/keys/probe", LONG).response();
+            if (response.status() == status) {
                 return;
             }
             assertThat(System.nanoTime()).as("waiting for " + status).isLessThan(end);

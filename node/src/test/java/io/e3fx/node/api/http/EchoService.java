@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A test service that uses etcd's message types; each request selects its behaviour. Thread-safe. */
 final class EchoService {
-    static final CallStatus REFUSAL = new CallStatus(StatusCode.OUT_OF_RANGE, "100 % zu spät\n");
+    static final CallStatus REJECTION = new CallStatus(StatusCode.OUT_OF_RANGE, "100 % zu spät\n");
 
     /** Calls that wait for the test to respond. */
     final BlockingQueue<Responder<RangeResponse>> waiting = new LinkedBlockingQueue<>();
@@ -26,7 +26,7 @@ final class EchoService {
     final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
 
     /** The number of responses that counting streams have produced. */
-    final AtomicInteger made = new AtomicInteger();
+    final AtomicInteger produced = new AtomicInteger();
 
     List<Rpc<?, ?>> methods() {
         return List.of(
@@ -40,12 +40,12 @@ final class EchoService {
                         "/test.Echo/Talk",
                         List.of("echo/talk"),
                         WatchRequest.getDefaultInstance(),
-                        _ -> new Talk(true)),
+                        _ -> new EchoStream(true)),
                 Rpc.bidirectional(
                         "/test.Echo/Stay",
                         List.of("echo/stay"),
                         WatchRequest.getDefaultInstance(),
-                        _ -> new Talk(false)));
+                        _ -> new EchoStream(false)));
     }
 
     static RangeRequest request(String key, long limit) {
@@ -67,7 +67,7 @@ final class EchoService {
 
     private void once(Call call, RangeRequest request, Responder<RangeResponse> responder) {
         switch (request.getKey().toStringUtf8()) {
-            case "refuse" -> responder.refuse(REFUSAL);
+            case "refuse" -> responder.reject(REJECTION);
             case "wait" -> waiting.add(responder);
             case "fail" -> throw new IllegalStateException("as the test wants it");
             case "token" -> {
@@ -79,7 +79,7 @@ final class EchoService {
     }
 
     /** Counts up to the request's limit in 64 KiB responses, then ends with an error if the key requests one. */
-    private final class Counting implements AnswerStream<RangeResponse> {
+    private final class Counting implements ResponseStream<RangeResponse> {
         private static final int BYTES = 64 << 10;
 
         private final RangeRequest request;
@@ -92,11 +92,11 @@ final class EchoService {
         @Override
         public Next<RangeResponse> next() {
             if (next > request.getLimit()) {
-                boolean refuses = request.getKey().toStringUtf8().equals("refuse");
-                return new Next.End<>(refuses ? REFUSAL : CallStatus.OK);
+                boolean rejects = request.getKey().toStringUtf8().equals("refuse");
+                return new Next.End<>(rejects ? REJECTION : CallStatus.OK);
             }
-            made.incrementAndGet();
-            return new Next.Answer<>(response(ByteString.EMPTY, BYTES).toBuilder()
+            produced.incrementAndGet();
+            return new Next.Response<>(response(ByteString.EMPTY, BYTES).toBuilder()
                     .setCount(next++)
                     .build());
         }
@@ -108,12 +108,12 @@ final class EchoService {
     }
 
     /** Echoes each request's number, and optionally ends when the client half-closes. */
-    private final class Talk implements BidiStream<WatchRequest, WatchResponse> {
+    private final class EchoStream implements BidiStream<WatchRequest, WatchResponse> {
         private final Queue<WatchCreateRequest> open = new ArrayDeque<>();
         private final boolean endsWithClient;
-        private boolean heardAll;
+        private boolean isHalfClosed;
 
-        Talk(boolean endsWithClient) {
+        EchoStream(boolean endsWithClient) {
             this.endsWithClient = endsWithClient;
         }
 
@@ -124,19 +124,19 @@ final class EchoService {
 
         @Override
         public void receivedAll() {
-            heardAll = true;
+            isHalfClosed = true;
         }
 
         @Override
         public Next<WatchResponse> next() {
             WatchCreateRequest request = open.poll();
             if (request != null) {
-                return new Next.Answer<>(WatchResponse.newBuilder()
+                return new Next.Response<>(WatchResponse.newBuilder()
                         .setWatchId(request.getWatchId())
                         .setCreated(true)
                         .build());
             }
-            return heardAll && endsWithClient ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
+            return isHalfClosed && endsWithClient ? new Next.End<>(CallStatus.OK) : new Next.Nothing<>();
         }
 
         @Override

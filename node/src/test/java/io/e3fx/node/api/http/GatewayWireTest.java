@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.tls.ServerTls;
 import io.e3fx.node.tls.TestTls;
 import java.net.InetAddress;
@@ -44,20 +44,20 @@ class GatewayWireTest {
     @ParameterizedTest
     @CsvSource({"50S, 200", "0S, 200", "100000000000u, 200", "999999999999999999H, 200", "5, 400", "5s, 400", "x, 400"})
     void timeoutHeaderIsReadAsInEtcd(String timeout, int status) throws Exception {
-        Answer answer = client.sendJson("POST", "/v3/echo/once", "{}", "Grpc-Timeout: " + timeout)
-                .answer();
+        Response response = client.sendJson("POST", "/v3/echo/once", "{}", "Grpc-Timeout: " + timeout)
+                .response();
 
-        assertThat(answer.status()).isEqualTo(status);
+        assertThat(response.status()).isEqualTo(status);
     }
 
     @Test
-    void anAnswerHasEtcdsFormAndHeaders() throws Exception {
-        Answer answer = post("echo/once", "{\"key\":\"YQ==\",\"limit\":\"3\"}");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("{\"kvs\":[{\"key\":\"YQ==\",\"value\":\"AAAA\"}],\"count\":\"1\"}");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
-        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("*");
+    void responseMatchesEtcdFormatAndHeaders() throws Exception {
+        Response response = post("echo/once", "{\"key\":\"YQ==\",\"limit\":\"3\"}");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("{\"kvs\":[{\"key\":\"YQ==\",\"value\":\"AAAA\"}],\"count\":\"1\"}");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
+        assertThat(response.header("Access-Control-Allow-Origin")).isEqualTo("*");
     }
 
     @ParameterizedTest
@@ -70,7 +70,7 @@ class GatewayWireTest {
                 "{\"sort_order\":\"UPWARDS\",\"limit\":null}",
                 "{\"sortOrder\":1,\"limit\":0.0}"
             })
-    void whatEtcdReadsIsRead(String body) throws Exception {
+    void acceptsBodiesThatEtcdAccepts(String body) throws Exception {
         assertThat(post("echo/once", body).body()).isEqualTo("{\"kvs\":[{}],\"count\":\"1\"}");
     }
 
@@ -86,19 +86,19 @@ class GatewayWireTest {
                 "{\"key\":\"*\"}",
                 "{\"limit\":1.5}"
             })
-    void whatEtcdDoesNotReadIsRefused(String body) throws Exception {
-        Answer answer = post("echo/once", body);
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body()).startsWith("{\"error\":\"").endsWith("\",\"code\":3}");
+    void rejectsBodiesThatEtcdRejects(String body) throws Exception {
+        Response response = post("echo/once", body);
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.body()).startsWith("{\"error\":\"").endsWith("\",\"code\":3}");
     }
 
     @Test
-    void aRefusalHasItsStatusInBothForms() throws Exception {
-        Answer answer = post("echo/once", "{\"key\":\"" + base64("refuse") + "\"}");
-        assertThat(answer.status()).isEqualTo(400);
+    void errorHasHttpAndGrpcStatus() throws Exception {
+        Response response = post("echo/once", "{\"key\":\"" + base64("refuse") + "\"}");
+        assertThat(response.status()).isEqualTo(400);
         String text = "\"100 % zu sp\u00e4t\\n\"";
-        assertThat(answer.body()).isEqualTo("{\"error\":" + text + ",\"message\":" + text + ",\"code\":11}");
-        assertThat(answer.header("Grpc-Metadata-Content-Type")).isEqualTo("absent");
+        assertThat(response.body()).isEqualTo("{\"error\":" + text + ",\"message\":" + text + ",\"code\":11}");
+        assertThat(response.header("Grpc-Metadata-Content-Type")).isEqualTo("absent");
     }
 
     @ParameterizedTest
@@ -110,43 +110,43 @@ class GatewayWireTest {
         "POST, /v3beta/echo/once, 200",
         "POST, /v3alpha/echo/once, 404"
     })
-    void otherPathsAndMethodsAreToldApart(String method, String path, int status) throws Exception {
-        Answer answer = client.send(method, path, "Content-Length: 0").answer();
-        assertThat(answer.status()).isEqualTo(status);
+    void distinguishesUnknownPathsFromWrongMethods(String method, String path, int status) throws Exception {
+        Response response = client.send(method, path, "Content-Length: 0").response();
+        assertThat(response.status()).isEqualTo(status);
     }
 
     @Test
-    void theTokenComesInAHeader() throws Exception {
+    void readsTokenFromHeader() throws Exception {
         String body = "{\"key\":\"" + base64("token") + "\"}";
         for (String header :
                 new String[] {"Authorization: abc.1", "Authorization: Bearer abc.1", "Grpc-Metadata-Token: abc.1"}) {
             assertThat(client.sendJson("POST", "/v3/echo/once", body, header)
-                            .answer()
+                            .response()
                             .body())
                     .contains("\"key\":\"" + base64("abc.1") + "\"");
         }
     }
 
     @Test
-    void aTextMayBeAsLongAsTheLimitSays() throws Exception {
+    void acceptsBodyUpToSizeLimit() throws Exception {
         String fits = "{}" + " ".repeat(EchoServer.REQUEST_BYTES - 2);
         assertThat(post("echo/once", fits).status()).isEqualTo(200);
         assertThat(post("echo/once", fits + " ").status()).isEqualTo(429);
     }
 
     @Test
-    void aStreamHasALineForEachAnswer() throws Exception {
-        Answer answer = post("echo/count", "{\"limit\":2}");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body().lines()).hasSize(2).allMatch(line -> line.startsWith("{\"result\":{\"kvs\":["));
+    void streamsOneLinePerResponse() throws Exception {
+        Response response = post("echo/count", "{\"limit\":2}");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body().lines()).hasSize(2).allMatch(line -> line.startsWith("{\"result\":{\"kvs\":["));
 
-        Answer refused = post("echo/count", "{\"key\":\"" + base64("refuse") + "\",\"limit\":1}");
-        assertThat(refused.status()).isEqualTo(200);
-        assertThat(refused.body().lines().toList().getLast()).startsWith("{\"error\":{\"code\":11,");
+        Response rejected = post("echo/count", "{\"key\":\"" + base64("refuse") + "\",\"limit\":1}");
+        assertThat(rejected.status()).isEqualTo(200);
+        assertThat(rejected.body().lines().toList().getLast()).startsWith("{\"error\":{\"code\":11,");
 
-        Answer refusedAtOnce = post("echo/count", "{\"key\":\"" + base64("refuse") + "\"}");
-        assertThat(refusedAtOnce.status()).isEqualTo(400);
-        assertThat(refusedAtOnce.body()).startsWith("{\"error\":{\"code\":11,");
+        Response rejectedImmediately = post("echo/count", "{\"key\":\"" + base64("refuse") + "\"}");
+        assertThat(rejectedImmediately.status()).isEqualTo(400);
+        assertThat(rejectedImmediately.body()).startsWith("{\"error\":{\"code\":11,");
     }
 
     @Test
@@ -183,19 +183,19 @@ class GatewayWireTest {
     }
 
     @Test
-    void aStreamBothWaysTakesAllRequestsOfTheBody() throws Exception {
-        Answer answer =
+    void bidiStreamReadsAllRequestsInBody() throws Exception {
+        Response response =
                 post("echo/talk", "{\"create_request\":{\"watch_id\":7}}\n {\"createRequest\":{\"watchId\":\"8\"}}");
-        assertThat(answer.body())
+        assertThat(response.body())
                 .isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n"
                         + "{\"result\":{\"watch_id\":\"8\",\"created\":true}}\n");
     }
 
     @Test
-    void whatCannotBeReadEndsTheRequestsOfAStreamBothWays() throws Exception {
-        Answer answer = post("echo/talk", "{\"create_request\":{\"watch_id\":7}} {\"create_request\":");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n");
+    void malformedRequestEndsBidiStreamInput() throws Exception {
+        Response response = post("echo/talk", "{\"create_request\":{\"watch_id\":7}} {\"create_request\":");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("{\"result\":{\"watch_id\":\"7\",\"created\":true}}\n");
     }
 
     @ParameterizedTest
@@ -207,13 +207,13 @@ class GatewayWireTest {
                 "{\"key\":    | unexpected EOF",
                 "{\"key\":5}  | proto: (line 1:8): invalid value for bytes field key: 5"
             })
-    void aRefusalSaysWhatIsWrongInGosWords(String body, String problem) throws Exception {
+    void errorMessagesMatchGo(String body, String problem) throws Exception {
         String text = problem.replace("\"", "\\\"");
         assertThat(post("echo/once", body).body()).contains("\"message\":\"" + text + "\"");
     }
 
     @Test
-    void aClientThatGoesWhileItWaitsIsNoticed() throws Exception {
+    void detectsDisconnectOfWaitingClient() throws Exception {
         client.sendJson("POST", "/v3/echo/stay", "{\"create_request\":{\"watch_id\":7}}");
         assertThat(client.head().status()).isEqualTo(200);
         assertThat(client.chunk()).contains("\"watch_id\":\"7\"");
@@ -222,20 +222,20 @@ class GatewayWireTest {
     }
 
     @Test
-    void javasClientStaysWithHttp1InPlainText() throws Exception {
+    void jdkClientStaysOnHttp1WithoutTls() throws Exception {
         try (HttpClient http = HttpClient.newHttpClient()) {
             URI uri = URI.create("http://127.0.0.1:" + server.port() + "/v3/echo/once");
             HttpRequest get = HttpRequest.newBuilder(uri).build();
             for (int i = 0; i < 2; i++) {
-                var answer = http.send(get, HttpResponse.BodyHandlers.ofString());
-                assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
-                assertThat(answer.body()).contains("Method Not Allowed");
+                var response = http.send(get, HttpResponse.BodyHandlers.ofString());
+                assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
+                assertThat(response.body()).contains("Method Not Allowed");
             }
         }
     }
 
     @Test
-    void behindTlsClientsMayChooseHttp2() throws Exception {
+    void negotiatesHttp2OverTls() throws Exception {
         var tls = ServerTls.open(TestTls.files("ec", TestTls.signed()));
         try (EchoServer secure = new EchoServer(1_000, ApiLimits.DEFAULT.idle(), Optional.of(tls));
                 HttpClient http = HttpClient.newBuilder()
@@ -247,15 +247,15 @@ class GatewayWireTest {
                         .version(version)
                         .POST(HttpRequest.BodyPublishers.ofString("{\"limit\":90000}"))
                         .build();
-                var answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-                assertThat(answer.version()).isEqualTo(version);
-                assertThat(answer.body()).hasSizeGreaterThan(120_000);
+                var response = http.send(request, HttpResponse.BodyHandlers.ofString());
+                assertThat(response.version()).isEqualTo(version);
+                assertThat(response.body()).hasSizeGreaterThan(120_000);
             }
         }
     }
 
-    private Answer post(String method, String body) throws Exception {
-        return client.sendJson("POST", "/v3/" + method, body).answer();
+    private Response post(String method, String body) throws Exception {
+        return client.sendJson("POST", "/v3/" + method, body).response();
     }
 
     private static String base64(String text) {

@@ -38,13 +38,13 @@ class GoSyntaxTest {
                 ".5         | '.' looking for beginning of value",
                 "\\         | '\\\\' looking for beginning of value",
             })
-    void theFirstBadCharacterIsNamedInGosWords(String text, String problem) {
+    void reportsFirstInvalidCharacterLikeGo(String text, String problem) {
         assertProblem(text, "invalid character " + problem);
     }
 
     @ParameterizedTest
     @CsvSource({"-, in numeric literal", "1e+, in exponent of numeric literal"})
-    void whereNoBlankCanStandTheEndCountsAsOne(String text, String where) {
+    void reportsEndOfInputInsideTokenAsSpace(String text, String where) {
         assertProblem(text, "invalid character ' ' " + where);
         assertProblem("tru", "invalid character ' ' in literal true (expecting 'e')");
         assertProblem("\"\\", "invalid character ' ' in string escape code");
@@ -53,18 +53,18 @@ class GoSyntaxTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "{", "{\"a\"", "\"abc", "[", "[[]", "{\"a\":{}"})
-    void elsewhereItIsTheEnd(String text) {
+    void reportsUnexpectedEndOfInput(String text) {
         assertProblem(text, "unexpected end of JSON input");
     }
 
     @ParameterizedTest
     @CsvSource({"0, \\x00", "27, \\x1b", "127, \\x7f", "128, \\u0080", "160, \\u00a0", "173, \\u00ad", "195, \u00c3"})
-    void bytesAreNamedAsTheCharactersOfTheirNumbers(int octet, String named) {
+    void reportsBytesAsCodePoints(int octet, String named) {
         assertProblem(String.valueOf((char) octet), "invalid character '" + named + "' looking for beginning of value");
     }
 
     @Test
-    void aNewLineInAStringIsNamedByItsEscape() {
+    void reportsNewlineInStringEscaped() {
         assertProblem("\"a\nb\"", "invalid character '\\n' in string literal");
         assertProblem("\"\0\"", "invalid character '\\x00' in string literal");
     }
@@ -84,12 +84,12 @@ class GoSyntaxTest {
                 "\t\r\n{ \t}",
                 "{\"a\":[1,{\"b\":[]},\"c\"],\"d\":{}}"
             })
-    void whatIsRightHasNoProblem(String text) {
+    void acceptsValidJson(String text) {
         assertThat(GoSyntax.problem(text.getBytes(ISO_8859_1))).isEmpty();
     }
 
     @Test
-    void tenThousandLevelsAreFineAndOneMoreIsNot() {
+    void limitsNestingToTenThousandLevels() {
         assertThat(GoSyntax.problem(("[".repeat(10_000) + "]".repeat(10_000)).getBytes(ISO_8859_1)))
                 .isEmpty();
         assertProblem("[".repeat(10_001), "invalid character '[' exceeded max depth");

@@ -2,7 +2,7 @@ package io.e3fx.node.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.api.http.CallWire.Heard;
+import io.e3fx.node.api.http.CallWire.Inbound;
 import io.e3fx.node.api.http.GrpcFrames.Compression;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -15,38 +15,38 @@ class GrpcFramesTest {
     private final BodyMemory memory = new BodyMemory(LIMIT);
 
     @Test
-    void messagesAreWholeHoweverTheirBytesCome() {
+    void reassemblesArbitrarilySplitMessages() {
         byte[] bytes = {0, 0, 0, 0, 3, 7, 8, 9, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 5};
         for (int cut = 0; cut <= bytes.length; cut++) {
             GrpcFrames frames = frames(Arrays.copyOf(bytes, cut), Arrays.copyOfRange(bytes, cut, bytes.length));
             assertThat(message(frames)).containsExactly(7, 8, 9);
             assertThat(message(frames)).isEmpty();
             assertThat(message(frames)).containsExactly(5);
-            assertThat(frames.next()).isEqualTo(new Heard.End<>());
+            assertThat(frames.next()).isEqualTo(new Inbound.End<>());
         }
     }
 
     @Test
-    void aMessageThatIsCutOffIsRefused() {
+    void rejectsTruncatedMessage() {
         assertThat(frames(new byte[] {0, 0, 0, 0, 3, 7}).next())
-                .isEqualTo(refused(StatusCode.INTERNAL, "unexpected EOF"));
+                .isEqualTo(rejected(StatusCode.INTERNAL, "unexpected EOF"));
     }
 
     @Test
-    void aPackedMessageNeedsAnEncoding() {
+    void compressedMessageRequiresEncoding() {
         assertThat(frames(new byte[] {1, 0, 0, 0, 1, 7}).next())
-                .isEqualTo(refused(StatusCode.INTERNAL, "grpc: compressed flag set with identity or empty encoding"));
+                .isEqualTo(rejected(StatusCode.INTERNAL, "grpc: compressed flag set with identity or empty encoding"));
     }
 
     @Test
-    void longMessagesShareTheRoomWithOthersAndGiveItBack() {
+    void largeMessagesReserveAndReleaseSharedMemory() {
         byte[] longest = new byte[GrpcFrames.HEAD_BYTES + LIMIT];
         ByteBuffer.wrap(longest).putInt(1, LIMIT);
         assertThat(message(frames(longest))).hasSize(LIMIT);
         assertThat(memory.heldBytes()).isZero();
 
-        memory.take(1);
-        assertThat(frames(longest).next()).isEqualTo(new Heard.Refused<>(RpcLimits.NO_ROOM));
+        memory.tryReserve(1);
+        assertThat(frames(longest).next()).isEqualTo(new Inbound.Rejected<>(RpcLimits.NO_CAPACITY));
     }
 
     private GrpcFrames frames(byte[]... parts) {
@@ -55,10 +55,10 @@ class GrpcFramesTest {
     }
 
     private static byte[] message(GrpcFrames frames) {
-        return frames.next() instanceof Heard.Message<byte[]>(byte[] bytes) ? bytes : "no message".getBytes();
+        return frames.next() instanceof Inbound.Message<byte[]>(byte[] bytes) ? bytes : "no message".getBytes();
     }
 
-    private static Heard<byte[]> refused(StatusCode code, String text) {
-        return new Heard.Refused<>(new CallStatus(code, text));
+    private static Inbound<byte[]> rejected(StatusCode code, String text) {
+        return new Inbound.Rejected<>(new CallStatus(code, text));
     }
 }

@@ -10,19 +10,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GrpcTextTest {
     @Test
-    void whatIsNotPrintableAsciiIsEscaped() {
+    void escapesAllButPrintableAscii() {
         assertThat(GrpcText.encoded("5 % \u00e4\n~")).isEqualTo("5 %25 %C3%A4%0A~");
     }
 
     @ParameterizedTest
     @CsvSource({"1H, PT1H", "2M, PT2M", "3S, PT3S", "4m, PT0.004S", "5u, PT0.000005S", "99999999n, PT0.099999999S"})
-    void timeoutsHaveAUnit(String text, Duration timeout) {
+    void parsesTimeoutUnits(String text, Duration timeout) {
         assertThat(GrpcText.timeout(text)).contains(timeout);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "S", "1s", "-1S", "1.5S", "100000000n"})
-    void otherTimeoutsAreNone(String text) {
+    void rejectsMalformedTimeouts(String text) {
         assertThat(GrpcText.timeout(text)).isEmpty();
     }
 }

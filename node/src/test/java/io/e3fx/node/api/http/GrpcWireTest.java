@@ -63,24 +63,24 @@ class GrpcWireTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 16_000, 16_384, 17_000, 100_000, 30_000_000})
-    void anAnswerOfAnySizeArrivesWhole(int bytes) {
+    void deliversResponsesOfAnySize(int bytes) {
         ByteString key = ByteString.copyFromUtf8("a");
         assertThat(client.once(request("a", bytes))).isEqualTo(EchoService.response(key, bytes));
     }
 
     @Test
-    void anAnswerMayComeLater() throws Exception {
+    void deliversAsynchronousResponse() throws Exception {
         Duration idle = Duration.ofSeconds(1);
         try (EchoServer impatient = new EchoServer(1_000, idle);
                 GrpcClient patient = new GrpcClient(impatient.port())) {
             var call = new ListeningClient<>(patient, GrpcClient.ONCE);
             call.send(request("wait", 0));
-            call.sentAll();
+            call.halfClose();
             Responder<RangeResponse> responder = impatient.service.waiting.take();
             CompletableFuture.delayedExecutor(2 * idle.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> {
                         responder.send(EchoService.response(ByteString.EMPTY, 5));
-                        responder.refuse(EchoService.REFUSAL);
+                        responder.reject(EchoService.REJECTION);
                     });
             assertThat(call.next()).isEqualTo(EchoService.response(ByteString.EMPTY, 5));
             assertThat(call.end().isOk()).isTrue();
@@ -89,27 +89,27 @@ class GrpcWireTest {
 
     /** The response may come from the apply thread, which must not fail. */
     @Test
-    void anAnswerAfterTheEndOfTheServerIsNoError() throws Exception {
+    void respondingAfterShutdownDoesNotThrow() throws Exception {
         var call = new ListeningClient<>(client, GrpcClient.ONCE);
         call.send(request("wait", 0));
-        call.sentAll();
+        call.halfClose();
         Responder<RangeResponse> responder = server.service.waiting.take();
         server.close();
         responder.send(EchoService.response(ByteString.EMPTY, 5));
     }
 
     @Test
-    void aRefusalHasItsStatusAndText() {
-        assertRefused(request("refuse", 0), Code.OUT_OF_RANGE, EchoService.REFUSAL.message());
+    void rejectionHasStatusAndMessage() {
+        assertRejected(request("refuse", 0), Code.OUT_OF_RANGE, EchoService.REJECTION.message());
     }
 
     @Test
-    void aMethodThatFailsIsAnInternalError() {
-        assertRefused(request("fail", 0), Code.INTERNAL, "internal error");
+    void throwingMethodReturnsInternalError() {
+        assertRejected(request("fail", 0), Code.INTERNAL, "internal error");
     }
 
     @Test
-    void unknownMethodsAreUnimplementedWhenTheFirstAnswerIsRead() throws Exception {
+    void unknownMethodsReturnUnimplemented() throws Exception {
         for (String name : List.of("test.Echo/Other", "test.Other/Once")) {
             var method = GrpcClient.method(
                     name,
@@ -118,13 +118,13 @@ class GrpcWireTest {
                     RangeResponse.getDefaultInstance());
             var call = new ListeningClient<>(client, method);
             call.send(request("a", 0));
-            call.sentAll();
+            call.halfClose();
             assertThat(call.end().getCode()).isEqualTo(Code.UNIMPLEMENTED);
         }
     }
 
     @Test
-    void aRequestMayBeAsLongAsTheLimitSays() {
+    void acceptsRequestUpToSizeLimit() {
         int around = request("", 0).toBuilder().setKey(bytes(99_000)).build().getSerializedSize() - 99_000;
         int longest = EchoServer.REQUEST_BYTES - around;
         RangeRequest fits = RangeRequest.newBuilder().setKey(bytes(longest)).build();
@@ -132,7 +132,7 @@ class GrpcWireTest {
 
         RangeRequest tooLong =
                 RangeRequest.newBuilder().setKey(bytes(longest + 1)).build();
-        assertRefused(tooLong, Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (100001 vs. 100000)");
+        assertRejected(tooLong, Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (100001 vs. 100000)");
     }
 
     /** The client is still sending when the server rejects the request. */
@@ -141,7 +141,7 @@ class GrpcWireTest {
         RangeRequest huge = RangeRequest.newBuilder().setKey(bytes(20_000_000)).build();
         String text = "grpc: received message larger than max (%d vs. 100000)".formatted(huge.getSerializedSize());
         for (int i = 0; i < 10; i++) {
-            assertRefused(huge, Code.RESOURCE_EXHAUSTED, text);
+            assertRejected(huge, Code.RESOURCE_EXHAUSTED, text);
         }
     }
 
@@ -248,7 +248,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void requestsMayBePacked() {
+    void acceptsCompressedRequests() {
         CallOptions packed = CallOptions.DEFAULT.withCompression("gzip");
         RangeRequest request = RangeRequest.newBuilder().setKey(bytes(50_000)).build();
         assertThat(client.once(request, packed).getKvs(0).getKey()).isEqualTo(request.getKey());
@@ -256,47 +256,47 @@ class GrpcWireTest {
         // Small when compressed, but over the limit when decompressed.
         RangeRequest tooLong =
                 RangeRequest.newBuilder().setKey(bytes(10_000_000)).build();
-        var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(tooLong, packed));
-        assertThat(refusal.getStatus().getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
+        var rejection = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(tooLong, packed));
+        assertThat(rejection.getStatus().getCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
     }
 
     @Test
     void aCallEndsAtItsDeadline() throws Exception {
         CallOptions soon = CallOptions.DEFAULT.withDeadlineAfter(200, TimeUnit.MILLISECONDS);
-        var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request("wait", 0), soon));
-        assertThat(refusal.getStatus().getCode()).isEqualTo(Code.DEADLINE_EXCEEDED);
+        var rejection = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request("wait", 0), soon));
+        assertThat(rejection.getStatus().getCode()).isEqualTo(Code.DEADLINE_EXCEEDED);
     }
 
     @Test
-    void aSlowReaderGetsAllAndNothingIsMadeInAdvance() throws Exception {
-        int answers = 500;
+    void appliesBackpressureForSlowReader() throws Exception {
+        int responses = 500;
         var call = new ListeningClient<>(client, GrpcClient.COUNT);
-        call.send(request("a", answers));
-        call.sentAll();
+        call.send(request("a", responses));
+        call.halfClose();
         assertThat(call.next().getCount()).isEqualTo(1);
         // Only as many 64 KiB responses as fit in the HTTP/2 and TCP windows.
-        assertThat(server.service.made.get()).isLessThan(answers / 2);
+        assertThat(server.service.produced.get()).isLessThan(responses / 2);
         List<Long> counts = new ArrayList<>();
-        for (int i = 2; i <= answers; i++) {
+        for (int i = 2; i <= responses; i++) {
             counts.add(call.next().getCount());
         }
-        assertThat(counts).isSorted().hasSize(answers - 1).endsWith((long) answers);
+        assertThat(counts).isSorted().hasSize(responses - 1).endsWith((long) responses);
         assertThat(call.end().isOk()).isTrue();
         assertThat(server.service.closed.take()).isEqualTo("count");
     }
 
     @Test
-    void aStreamMayEndWithARefusalAfterItsAnswers() throws Exception {
+    void streamCanFailAfterSendingResponses() throws Exception {
         var call = new ListeningClient<>(client, GrpcClient.COUNT);
         call.send(request("refuse", 1));
-        call.sentAll();
+        call.halfClose();
         assertThat(call.next().getCount()).isEqualTo(1);
         assertThat(call.end().getCode()).isEqualTo(Code.OUT_OF_RANGE);
-        assertThat(call.end().getDescription()).isEqualTo(EchoService.REFUSAL.message());
+        assertThat(call.end().getDescription()).isEqualTo(EchoService.REJECTION.message());
     }
 
     @Test
-    void bothSidesTalkInTurn() throws Exception {
+    void bidiStreamAlternatesRequestsAndResponses() throws Exception {
         var call = new ListeningClient<WatchRequest, WatchResponse>(client, GrpcClient.TALK);
         for (int i = 1; i <= 100; i++) {
             call.send(create(i));
@@ -305,7 +305,7 @@ class GrpcWireTest {
         for (int i = 1; i <= 100; i++) {
             call.send(create(i));
         }
-        call.sentAll();
+        call.halfClose();
         for (int i = 1; i <= 100; i++) {
             assertThat(call.next().getWatchId()).isEqualTo(i);
         }
@@ -323,14 +323,14 @@ class GrpcWireTest {
 
         var busy = new ListeningClient<>(client, GrpcClient.COUNT);
         busy.send(request("a", 100_000));
-        busy.sentAll();
+        busy.halfClose();
         busy.next();
         busy.cancel();
         assertThat(server.service.closed.take()).isEqualTo("count");
     }
 
     @Test
-    void hundredsOfOpenStreamsLeaveRoomForACall() throws Exception {
+    void servesCallsWithHundredsOfOpenStreams() throws Exception {
         talk(client, 300);
         assertThat(client.once(request("a", 1)).getCount()).isEqualTo(1);
         client.close();
@@ -351,7 +351,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void streamsOfAClientThatVanishesAreClosed() throws Exception {
+    void closesStreamsWhenConnectionIsLost() throws Exception {
         try (CuttableConnection line = new CuttableConnection(server.port());
                 GrpcClient vanishing = new GrpcClient(line.port())) {
             talk(vanishing, 300);
@@ -361,7 +361,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void streamsOfAClientThatIsCutOffAreClosed() throws Exception {
+    void closesStreamsWhenClientExceedsRateLimit() throws Exception {
         try (EchoServer guarded = new EchoServer(50, ApiLimits.DEFAULT.idle());
                 GrpcClient greedy = new GrpcClient(guarded.port())) {
             for (ListeningClient<?, ?> call : talk(greedy, 300)) {
@@ -372,7 +372,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void aServerThatStopsEndsItsStreams() throws Exception {
+    void shutdownEndsStreams() throws Exception {
         var call = talk(client, 1).getFirst();
         server.close();
         assertThat(server.service.closed.take()).isEqualTo("talk");
@@ -381,7 +381,7 @@ class GrpcWireTest {
 
     /** Go clients use pings to estimate bandwidth. */
     @Test
-    void pingsAreAnsweredHoweverManyThereAre() throws Exception {
+    void acknowledgesAnyNumberOfPings() throws Exception {
         int pings = 5_000;
         byte[] settings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
         byte[] ping = {0, 0, 8, 6, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8};
@@ -400,12 +400,12 @@ class GrpcWireTest {
                 }
             });
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-            int answered = 0;
-            while (answered < pings) {
+            int responded = 0;
+            while (responded < pings) {
                 int length = in.readUnsignedShort() << 8 | in.readUnsignedByte();
                 int type = in.readUnsignedByte();
                 in.skipNBytes(5L + length);
-                answered += type == 6 ? 1 : 0;
+                responded += type == 6 ? 1 : 0;
             }
         }
     }
@@ -451,10 +451,10 @@ class GrpcWireTest {
         }
     }
 
-    private void assertRefused(RangeRequest request, Code code, String text) {
-        var refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request));
-        assertThat(refusal.getStatus().getCode()).isEqualTo(code);
-        assertThat(refusal.getStatus().getDescription()).isEqualTo(text);
+    private void assertRejected(RangeRequest request, Code code, String text) {
+        var rejection = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request));
+        assertThat(rejection.getStatus().getCode()).isEqualTo(code);
+        assertThat(rejection.getStatus().getDescription()).isEqualTo(text);
     }
 
     private static WatchRequest create(long watchId) {

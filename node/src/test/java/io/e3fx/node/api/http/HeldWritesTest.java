@@ -33,7 +33,7 @@ class HeldWritesTest {
     }
 
     @Test
-    void heldWritesReachTheSocketAsOne() throws IOException {
+    void coalescesHeldWrites() throws IOException {
         writes.hold();
         assertThat(writes.flush(text("headers "), text("data "))).isTrue();
         assertThat(writes.flush(text("trailers"))).isTrue();
@@ -44,7 +44,7 @@ class HeldWritesTest {
     }
 
     @Test
-    void atMostTheLimitIsHeld() throws IOException {
+    void holdsNoMoreThanLimit() throws IOException {
         writes.hold();
         assertThat(writes.flush(ByteBuffer.allocate(HeldWrites.MAX_BYTES))).isTrue();
         assertThat(received.size()).isZero();
@@ -54,7 +54,7 @@ class HeldWritesTest {
     }
 
     @Test
-    void whatAFullSocketLeavesGoesOutBeforeTheNextWrite() throws IOException {
+    void sendsLeftoverBytesBeforeNextWrite() throws IOException {
         freeBytes = 2;
         writes.hold();
         assertThat(writes.flush(text("first "))).isTrue();

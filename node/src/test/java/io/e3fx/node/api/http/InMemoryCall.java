@@ -95,7 +95,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
         }
         boolean hasProgressed = true;
         while (hasProgressed && !isClosed) {
-            hasProgressed = stream.takesRequests() && !requests.isEmpty();
+            hasProgressed = stream.acceptsRequests() && !requests.isEmpty();
             if (hasProgressed) {
                 requests.remove().ifPresentOrElse(this::receive, stream::receivedAll);
             }
@@ -117,9 +117,9 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
 
     private boolean respond() {
         switch (stream.next()) {
-            case AnswerStream.Next.Answer(R message) -> responses.accept(eager(message));
-            case AnswerStream.Next.End(CallStatus status) -> end(status);
-            case AnswerStream.Next.Nothing() -> {
+            case ResponseStream.Next.Response(R message) -> responses.accept(eager(message));
+            case ResponseStream.Next.End(CallStatus status) -> end(status);
+            case ResponseStream.Next.Nothing() -> {
                 return false;
             }
         }

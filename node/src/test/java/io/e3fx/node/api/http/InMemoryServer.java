@@ -133,12 +133,12 @@ public final class InMemoryServer implements AutoCloseable {
         }
 
         @Override
-        public void whenPeerGoes(Runnable action) {
+        public void onDisconnect(Runnable action) {
             onDisconnect = action;
         }
 
         @Override
-        public void stopLooking() {
+        public void stopDetecting() {
             onDisconnect = () -> {};
         }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The accepted inputs and the error messages match etcd 3.5.30. */
 class JsonReaderTest {
     @Test
-    void namesNumbersAndBytesComeInSeveralForms() throws Exception {
+    void acceptsAlternativeFormsOfNamesNumbersAndBytes() throws Exception {
         RangeRequest expected = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFrom(new byte[] {-1, -17}))
                 .setLimit(100)
@@ -35,7 +35,7 @@ class JsonReaderTest {
     }
 
     @Test
-    void aNameThatAnEnumLacksCountsAsNotGiven() throws Exception {
+    void ignoresUnknownEnumName() throws Exception {
         assertThat(read(RangeRequest.newBuilder(), "{\"sort_order\":\"UPWARDS\"}"))
                 .isEqualTo(RangeRequest.getDefaultInstance());
         assertThat(read(WatchCreateRequest.newBuilder(), "{\"filters\":[\"NOTHING\",\"NOPUT\"]}"))
@@ -45,11 +45,11 @@ class JsonReaderTest {
     }
 
     @Test
-    void idsHaveNoSign() throws Exception {
+    void idsAreUnsigned() throws Exception {
         Message largest = read(MemberRemoveRequest.newBuilder(), "{\"ID\":\"18446744073709551615\"}");
         assertThat(largest).isEqualTo(MemberRemoveRequest.newBuilder().setID(-1).build());
         for (String id : new String[] {"18446744073709551616", "-1"}) {
-            assertRefused(
+            assertRejected(
                     MemberRemoveRequest.newBuilder(),
                     "{\"ID\":" + id + "}",
                     "(line 1:7): invalid value for uint64 field ID: " + id);
@@ -75,21 +75,21 @@ class JsonReaderTest {
                 "{\"keys_only\":\"true\"} | (line 1:14): invalid value for bool field keysOnly: \"true\"",
                 "{\"key\":\"\",\"key\":1} | (line 1:11): duplicate field \"key\"",
             })
-    void otherTypesAreRefusedInGosWords(String text, String problem) {
-        assertRefused(RangeRequest.newBuilder(), text, problem);
+    void rejectsWrongTypesWithGoMessages(String text, String problem) {
+        assertRejected(RangeRequest.newBuilder(), text, problem);
     }
 
     @Test
-    void placesAreCountedInLinesAndCharacters() {
-        assertRefused(
+    void reportsLineAndColumn() {
+        assertRejected(
                 RangeRequest.newBuilder(),
                 "{\n\"\u00e4\":0, \"limit\":\"x\"}",
                 "(line 2:16): invalid value for int64 field limit: \"x\"");
     }
 
     @Test
-    void onlyOneOfAChoiceCanBeGiven() {
-        assertRefused(
+    void rejectsSecondFieldOfOneof() {
+        assertRejected(
                 TxnRequest.newBuilder(),
                 "{\"success\":[{\"request_put\":{},\"request_range\":{}}]}",
                 "(line 1:31): error parsing \"request_range\", oneof etcdserverpb.RequestOp.request is already set");
@@ -97,13 +97,13 @@ class JsonReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {49, 50})
-    void transactionsAreReadAsDeepAsOverGrpc(int levels) throws Exception {
+    void transactionNestingLimitMatchesGrpc(int levels) throws Exception {
         String deep = "{\"success\":[{\"request_txn\":".repeat(levels) + "{}" + "}]}".repeat(levels);
         if (levels < 50) {
             Message read = read(TxnRequest.newBuilder(), deep);
             assertThat(TxnRequest.parseFrom(read.toByteArray())).isEqualTo(read);
         } else {
-            assertRefused(TxnRequest.newBuilder(), deep, "exceeded max recursion depth");
+            assertRejected(TxnRequest.newBuilder(), deep, "exceeded max recursion depth");
         }
     }
 
@@ -112,7 +112,7 @@ class JsonReaderTest {
         return message.build();
     }
 
-    private static void assertRefused(Message.Builder message, String text, String problem) {
+    private static void assertRejected(Message.Builder message, String text, String problem) {
         assertThatThrownBy(() -> read(message, text))
                 .isInstanceOf(JsonReader.MismatchException.class)
                 .hasMessage("proto: " + problem);

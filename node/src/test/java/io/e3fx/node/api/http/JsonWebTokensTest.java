@@ -23,7 +23,7 @@ class JsonWebTokensTest {
 
     @ParameterizedTest
     @CsvSource({"RS256, rsa", "RS512, rsa", "PS384, rsa", "ES256, client", "ES384, ec", "EdDSA, ed25519", "HS256, rsa"})
-    void tokenIsValidUntilItsTtlAndOnlyUnchanged(String method, String keys) throws Exception {
+    void rejectsExpiredOrModifiedToken(String method, String keys) throws Exception {
         JsonWebTokens tokens = tokens(method, keys + ".pem", keys + ".key");
         String token = tokens.issue(CLAIMS, NOW).orElseThrow();
         String[] parts = token.split("\\.", -1);
@@ -57,7 +57,7 @@ class JsonWebTokensTest {
     }
 
     @Test
-    void publicKeyOnlyVerifies() throws Exception {
+    void publicKeyVerifiesButCannotSign() throws Exception {
         JsonWebTokens verifying = tokens("RS256", "rsa.pem", "");
 
         assertThat(verifying.issue(CLAIMS, NOW)).isEmpty();
@@ -67,7 +67,7 @@ class JsonWebTokensTest {
 
     @ParameterizedTest
     @CsvSource({"ES256, rsa.pem, ''", "ES256, client.pem, revoked.key", "ES256, '', client.key", "HS256, rsa.pem, ''"})
-    void unfitKeysAreReported(String method, String publicKey, String privateKey) {
+    void reportsUnsuitableKeys(String method, String publicKey, String privateKey) {
         assertThatThrownBy(() -> tokens(method, publicKey, privateKey)).isInstanceOf(IOException.class);
     }
 

@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /** A client call that reads a response only when the test requests one. */
 public final class ListeningClient<Q, R> extends ClientCall.Listener<R> {
     private final ClientCall<Q, R> call;
-    private final BlockingQueue<R> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<R> responses = new LinkedBlockingQueue<>();
     private final CompletableFuture<Status> end = new CompletableFuture<>();
 
     public ListeningClient(GrpcClient client, MethodDescriptor<Q, R> method) {
@@ -32,7 +32,7 @@ public final class ListeningClient<Q, R> extends ClientCall.Listener<R> {
         call.sendMessage(request);
     }
 
-    public void sentAll() {
+    public void halfClose() {
         call.halfClose();
     }
 
@@ -42,11 +42,11 @@ public final class ListeningClient<Q, R> extends ClientCall.Listener<R> {
 
     public R next() throws InterruptedException {
         call.request(1);
-        R answer = answers.poll(20, TimeUnit.SECONDS);
-        if (answer == null) {
+        R response = responses.poll(20, TimeUnit.SECONDS);
+        if (response == null) {
             throw new AssertionError("no answer; the end: " + end);
         }
-        return answer;
+        return response;
     }
 
     public Status end() throws Exception {
@@ -56,7 +56,7 @@ public final class ListeningClient<Q, R> extends ClientCall.Listener<R> {
 
     @Override
     public void onMessage(R message) {
-        answers.add(message);
+        responses.add(message);
     }
 
     @Override

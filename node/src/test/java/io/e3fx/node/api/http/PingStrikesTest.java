@@ -15,7 +15,7 @@ class PingStrikesTest {
     private long nanos;
 
     @Test
-    void thirdEarlyPingIsTooManyEvenWithTimelyOnesBetween() {
+    void rejectsThirdEarlyPingDespiteValidPingsInBetween() {
         assertThat(pings(3, EARLY, true)).containsOnly(false);
         assertThat(pings(10, MIN_TIME, true)).containsOnly(false);
         assertThat(pings(1, EARLY, true)).containsExactly(true);

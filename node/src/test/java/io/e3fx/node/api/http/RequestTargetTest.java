@@ -32,7 +32,7 @@ final class RequestTargetTest {
         "/a//%C3%BC%ff%20%3f%23%25, /a/%C3%BC%FF%20%3F%23%25",
         "/a//b!c*d$e, /a/b%21c%2Ad$e",
     })
-    void uncleanPathsHaveACleanLocation(String target, String location) {
+    void normalizesNonCanonicalPaths(String target, String location) {
         RequestTarget parsed = parsed(target);
         assertThat(parsed.cleanPath()).isNotEqualTo(parsed.path());
         assertThat(parsed.cleanLocation()).isEqualTo(location);
@@ -54,19 +54,19 @@ final class RequestTargetTest {
                 "http://h/",
                 "http:/a"
             })
-    void othersAreClean(String target) {
+    void leavesCanonicalPathsUnchanged(String target) {
         RequestTarget parsed = parsed(target);
         assertThat(parsed.cleanPath()).isEqualTo(parsed.path());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "?", "*a", "1:/a", "/%", "/%2", "/%zz", "/a%2/b", "http://h/%", "/\ufffd"})
-    void whatCannotBeDecodedIsNoTarget(String target) {
+    void rejectsUndecodableTargets(String target) {
         assertThat(RequestTarget.parse(target)).isEmpty();
     }
 
     @Test
-    void anAbsoluteTargetNamesItsHost() {
+    void parsesHostOfAbsoluteTarget() {
         assertThat(parsed("http://h:1/a?b")).isEqualTo(new RequestTarget("h:1", "/a", "b", true));
         assertThat(parsed("HTTPS://user:pass@h?b=//c")).isEqualTo(new RequestTarget("h", "", "b=//c", true));
         assertThat(parsed("//h/a").authority()).isEmpty();

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TlsWireTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private InMemoryNode node;
 
@@ -38,31 +38,31 @@ final class TlsWireTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void requestsOnOneConnectionAreAnsweredAsWithoutTls(String version) throws Exception {
+    void servesSeveralRequestsOnOneConnection(String version) throws Exception {
         try (RawClient client = client("client", version)) {
             client.sendForm("PUT", "/v2/keys/a", "value=1");
-            assertThat(client.answer().status()).isEqualTo(201);
+            assertThat(client.response().status()).isEqualTo(201);
 
             client.send("GET", "/v2/keys/a").send("GET", "/version");
-            assertThat(client.answer().body()).isEqualTo("""
+            assertThat(client.response().body()).isEqualTo("""
                             {"action":"get","node":{"key":"/a","value":"1","modifiedIndex":4,"createdIndex":4}}
                             """);
-            assertThat(client.answer().body()).contains("etcdserver");
+            assertThat(client.response().body()).contains("etcdserver");
         }
     }
 
     @Test
-    void bodiesOfMoreThanOneRecordGoBothWays() throws Exception {
+    void transfersBodiesLargerThanOneTlsRecord() throws Exception {
         String value = "x".repeat(1_000_000);
         try (RawClient client = client("client", "TLSv1.3")) {
             client.sendForm("PUT", "/v2/keys/a", "value=" + value);
-            assertThat(client.answer().body()).contains(value);
+            assertThat(client.response().body()).contains(value);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void clientThatGoesTakesItsWatchAlong(String version) throws Exception {
+    void disconnectCancelsWatch(String version) throws Exception {
         RawClient watcher = client("client", version);
         watcher.send("GET", "/v2/keys/a?wait=true").head();
         assertThat(node.hub().watchers()).isOne();
@@ -73,7 +73,7 @@ final class TlsWireTest {
     }
 
     @Test
-    void clientThatGoesWithoutAWordOfTlsTakesItsWatchAlongToo() throws Exception {
+    void disconnectWithoutCloseNotifyCancelsWatch() throws Exception {
         var below = new Socket(InetAddress.getLoopbackAddress(), node.port());
         SSLSocketFactory sockets = TestTls.client("client").getSocketFactory();
         Socket above = sockets.createSocket(below, "localhost", node.port(), false);
@@ -91,7 +91,7 @@ final class TlsWireTest {
                 RawClient writer = client("client", "TLSv1.3")) {
             watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
             for (String value : new String[] {"one", "two"}) {
-                writer.sendForm("PUT", "/v2/keys/a", "value=" + value).answer();
+                writer.sendForm("PUT", "/v2/keys/a", "value=" + value).response();
 
                 assertThat(watcher.chunk()).contains("\"value\":\"" + value + "\"");
             }
@@ -99,7 +99,7 @@ final class TlsWireTest {
     }
 
     @Test
-    void requestThatIsSentWhileAWatchIsOpenIsAnsweredAfterIt() throws Exception {
+    void servesPipelinedRequestAfterWatch() throws Exception {
         try (RawClient watcher = client("client", "TLSv1.3");
                 RawClient writer = client("client", "TLSv1.3")) {
             watcher.send("GET", "/v2/keys/a?wait=true").head();
@@ -107,21 +107,21 @@ final class TlsWireTest {
             assertThat(watcher.isSilent()).isTrue();
 
             writer.sendForm("PUT", "/v2/keys/a", "value=1");
-            assertThat(writer.answer().status()).isEqualTo(201);
+            assertThat(writer.response().status()).isEqualTo(201);
 
             assertThat(watcher.chunk()).contains("\"action\":\"set\"");
             assertThat(watcher.chunk()).isEmpty();
-            assertThat(watcher.answer().body()).contains("etcdserver");
+            assertThat(watcher.response().body()).contains("etcdserver");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "stranger"})
-    void clientWithoutAGoodCertificateIsRefused(String name) {
+    void rejectsClientWithoutValidCertificate(String name) {
         for (String version : new String[] {"TLSv1.2", "TLSv1.3"}) {
             assertThatThrownBy(() -> {
                         try (RawClient client = client(name, version)) {
-                            client.send("GET", "/version").answer();
+                            client.send("GET", "/version").response();
                         }
                     })
                     .as(version)
@@ -131,28 +131,28 @@ final class TlsWireTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "\r\n", "nonsense"})
-    void whoDoesNotSpeakTlsIsToldSo(String text) throws Exception {
+    void plaintextClientGetsErrorMessage(String text) throws Exception {
         try (RawClient client = new RawClient(node.port())) {
             client.sendRaw(text);
 
-            RawClient.Answer answer = client.answer();
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.body()).isEqualTo("Client sent an HTTP request to an HTTPS server.\n");
+            RawClient.Response response = client.response();
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.body()).isEqualTo("Client sent an HTTP request to an HTTPS server.\n");
             assertThat(client.isAtEnd()).isTrue();
         }
     }
 
     @Test
-    void anyHostNameWillDoAndTheOwnOriginIsHttps() throws Exception {
+    void acceptsAnyHostNameAndOwnHttpsOrigin() throws Exception {
         try (RawClient client = client("client", "TLSv1.3")) {
             client.sendRaw("GET /version HTTP/1.1\r\nHost: kv.example\r\n\r\n");
-            assertThat(client.answer().status()).isEqualTo(200);
+            assertThat(client.response().status()).isEqualTo(200);
             client.send("DELETE", "/v2/keys/no", "Origin: https://x");
-            assertThat(client.answer().status()).isEqualTo(404);
+            assertThat(client.response().status()).isEqualTo(404);
             client.send("DELETE", "/v2/keys/no", "Origin: https://x:443");
-            assertThat(client.answer().status()).isEqualTo(404);
+            assertThat(client.response().status()).isEqualTo(404);
             client.send("DELETE", "/v2/keys/no", "Origin: http://x");
-            assertThat(client.answer().status()).isEqualTo(403);
+            assertThat(client.response().status()).isEqualTo(403);
         }
     }
 
@@ -164,7 +164,7 @@ final class TlsWireTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             LockSupport.parkNanos(1_000_000);

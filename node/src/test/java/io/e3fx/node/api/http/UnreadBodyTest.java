@@ -3,7 +3,7 @@ package io.e3fx.node.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,46 +27,46 @@ final class UnreadBodyTest extends WireTest {
         "PUT, /v2/keys/%zz, 400",
         "OPTIONS, /v2/keys/a, 200",
     })
-    void aBodyThatNobodyWantsIsPassedOver(String method, String target, int status) throws IOException {
+    void discardsUnneededBody(String method, String target, int status) throws IOException {
         client.send(method, target, "Content-Length: " + BODY.length());
         assertThat(client.isSilent()).isTrue();
 
         client.sendRaw(BODY);
 
-        assertThat(client.answer().status()).isEqualTo(status);
-        assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(client.response().status()).isEqualTo(status);
+        assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
     }
 
     @Test
-    void aLongAnswerWaitsForTheBodyToo() throws IOException {
+    void largeResponseWaitsForBody() throws IOException {
         String value = "x".repeat(100_000);
         client.sendForm("PUT", "/v2/keys/a?noValueOnSuccess=true", "value=" + value)
-                .answer();
+                .response();
         client.send("GET", "/v2/keys?recursive=true", "Content-Length: " + BODY.length());
         assertThat(client.isSilent()).isTrue();
 
         client.sendRaw(BODY);
 
-        assertThat(client.answer().body()).contains(value).endsWith("}\n");
-        assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(client.response().body()).contains(value).endsWith("}\n");
+        assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
     }
 
     @Test
-    void aClientThatWaitsToBeAskedForItsBodyIsAnsweredWithoutIt() throws IOException {
+    void respondsWithoutBodyToExpectContinue() throws IOException {
         client.send("GET", "/version", "Content-Length: 10", "Expect: 100-continue");
 
-        Answer answer = client.answer();
+        Response response = client.response();
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Connection")).isEqualTo("close");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Connection")).isEqualTo("close");
     }
 
     @Test
-    void aBodyThatNeverComesIsNotWaitedForWhenItsClientGoes() throws IOException {
+    void stopsWaitingForBodyOnDisconnect() throws IOException {
         client.send("GET", "/version", "Content-Length: 10").sendRaw("1");
         client.close();
         client = new RawClient(node.port());
-        assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -79,40 +79,40 @@ final class UnreadBodyTest extends WireTest {
         "DELETE, /v2/auth/roles/none",
         "DELETE, /v2/members/8e9e05c52164694d",
     })
-    void whatIsHalfSentOrNoHttpChangesNothing(String method, String target) throws IOException {
-        client.sendForm("PUT", "/v2/keys/there", "value=1").answer();
+    void truncatedOrMalformedBodyChangesNothing(String method, String target) throws IOException {
+        client.sendForm("PUT", "/v2/keys/there", "value=1").response();
         client.sendJson("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"p\"}");
-        client.answer();
+        client.response();
         Object before = node.consensus().applied().state();
 
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port());
         try (RawClient leaving = new RawClient(socket)) {
             leaving.send(method, target, "Content-Length: 10").sendRaw("1");
             socket.shutdownOutput();
-            assertThat(leaving.answer().status()).isEqualTo(400);
+            assertThat(leaving.response().status()).isEqualTo(400);
             assertThat(leaving.isAtEnd()).isTrue();
         }
         client.send(method, target, "Transfer-Encoding: chunked").sendRaw("zz\r\n");
-        assertThat(client.answer().status()).isEqualTo(400);
+        assertThat(client.response().status()).isEqualTo(400);
         assertThat(client.isAtEnd()).isTrue();
 
         assertThat(node.consensus().applied().state()).isSameAs(before);
     }
 
     @Test
-    void aBodyThatCannotBeReadEndsTheConnection() throws IOException {
+    void unreadableBodyClosesConnection() throws IOException {
         client.send("GET", "/version", "Transfer-Encoding: chunked").sendRaw("zz\r\n");
 
-        Answer answer = client.answer();
+        Response response = client.response();
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Connection")).isEqualTo("close");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Connection")).isEqualTo("close");
         assertThat(client.isAtEnd()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"GET, /v2/keys/a, 404", "PUT, /v2/keys/a, 413"})
-    void aVeryLongBodyIsGivenUp(String method, String target, int status) throws IOException {
+    void stopsDrainingOversizedBody(String method, String target, int status) throws IOException {
         client.send(method, target, "Content-Length: 1000000000");
         String piece = "x".repeat(1 << 20);
         for (int i = 0; i < 64; i++) {
@@ -120,10 +120,10 @@ final class UnreadBodyTest extends WireTest {
         }
         client.sendRaw("x");
 
-        Answer answer = client.answer();
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.header("Connection")).isEqualTo("close");
+        Response response = client.response();
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.header("Connection")).isEqualTo("close");
         client = new RawClient(node.port());
-        assertThat(client.send("GET", target).answer().status()).isEqualTo(404);
+        assertThat(client.send("GET", target).response().status()).isEqualTo(404);
     }
 }

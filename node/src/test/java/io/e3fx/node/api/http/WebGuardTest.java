@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.api.http.WebGuard.Listener;
 import io.e3fx.node.cluster.MemberUrl;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class WebGuardTest {
         "DELETE, same-site",
         "GET, same-site",
     })
-    void whatABrowserSaysComesFromAnotherSiteIsRefused(String method, String site) {
+    void rejectsCrossSiteRequests(String method, String site) {
         assertThat(check(method, "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site))
                 .isEqualTo(403);
         assertThat(check(method, "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site, "Origin: http://evil.test"))
@@ -38,7 +38,7 @@ final class WebGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"same-origin", "none"})
-    void whatABrowserSaysIsItsUsersOwnPasses(String site) {
+    void allowsSameOriginAndUserInitiatedRequests(String site) {
         assertThat(check("GET", "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site))
                 .isEqualTo(PASSES);
         assertThat(check("PUT", "Host: 127.0.0.1:2379", "Sec-Fetch-Site: " + site, "Origin: http://127.0.0.1:2379"))
@@ -46,7 +46,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void anOriginThatIsNamedMayComeFromAnotherSite() {
+    void allowsCrossSiteRequestsFromListedOrigin() {
         WebGuard guard = guard(Set.of("http://app.test"), Set.of("*"));
 
         assertThat(check(guard, "PUT", "Host: x", "Sec-Fetch-Site: cross-site", "Origin: http://app.test"))
@@ -79,7 +79,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void port80NeedNotBeNamed() {
+    void defaultPortMayBeOmitted() {
         assertThat(check("PUT", "Host: 127.0.0.1", "Origin: http://127.0.0.1:80"))
                 .isEqualTo(PASSES);
         assertThat(check("PUT", "Host: 127.0.0.1:80", "Origin: http://127.0.0.1"))
@@ -108,7 +108,7 @@ final class WebGuardTest {
                 "host.docker.internal:2379",
                 "host.containers.internal"
             })
-    void hostsThatNobodyOnTheInternetOwnsPassOnLoopback(String host) {
+    void loopbackAcceptsNonPublicHostNames(String host) {
         assertThat(check("GET", "Host: " + host)).isEqualTo(PASSES);
     }
 
@@ -126,14 +126,14 @@ final class WebGuardTest {
                 "host.docker.internal.evil.test",
                 "etcd1.example.com.evil.test"
             })
-    void otherDottedNamesAreMisdirectedOnLoopback(String host) {
+    void loopbackRejectsUnknownDottedNames(String host) {
         assertThat(check("GET", "Host: " + host)).isEqualTo(421);
         assertThat(guard(Set.of("*"), Set.of("*")).check("GET", "", headers("Host: " + host), Listener.OTHER))
                 .isEmpty();
     }
 
     @Test
-    void aWhitelistOpensItsNamesAndClosesAllOthersBeyondLoopback() {
+    void nonLoopbackListenerAcceptsOnlyWhitelistedHosts() {
         WebGuard guard = guard(Set.of("*"), Set.of("kv.test", "10.0.0.1"));
 
         assertThat(check(guard, "GET", "Host: kv.test:2379")).isEqualTo(PASSES);
@@ -148,7 +148,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void theHostOfAnAbsoluteTargetMattersWhereThereIsAWhitelist() {
+    void whitelistAppliesToHostOfAbsoluteTarget() {
         WebGuard open = guard(Set.of("*"), Set.of("*"));
         WebGuard closed = guard(Set.of("*"), Set.of("kv.test"));
         HttpFields headers = headers("Host: kv.test");
@@ -166,7 +166,7 @@ final class WebGuardTest {
     }
 
     @Test
-    void aWhitelistNeverShutsOutWhatIsNobodysOnTheInternetFromLoopback() {
+    void loopbackAcceptsNonPublicHostNamesDespiteWhitelist() {
         WebGuard guard = guard(Set.of("*"), Set.of("kv.test"));
 
         assertThat(check(guard, "GET", "Host: 127.0.0.1:2379")).isEqualTo(PASSES);
@@ -176,39 +176,39 @@ final class WebGuardTest {
     }
 
     @Test
-    void refusalsGoOverTheWireAsEtcdctlShowsThemWithoutCorsHeaders() throws IOException {
+    void rejectionsUseEtcdctlFormatWithoutCorsHeaders() throws IOException {
         try (InMemoryNode node = InMemoryNode.start();
                 RawClient client = new RawClient(node.port())) {
-            Answer crossSite = client.sendForm("PUT", "/v2/keys/a", "value=1", "Sec-Fetch-Site: cross-site")
-                    .answer();
+            Response crossSite = client.sendForm("PUT", "/v2/keys/a", "value=1", "Sec-Fetch-Site: cross-site")
+                    .response();
             assertThat(crossSite.status()).isEqualTo(403);
             assertThat(crossSite.body()).startsWith("{\"message\":\"").contains("--cors");
             assertThat(crossSite.header("Access-Control-Allow-Origin")).isEqualTo("absent");
             assertThat(crossSite.header("Content-Type")).isEqualTo("application/json");
 
-            Answer rebound = client.sendRaw("GET /v2/keys HTTP/1.1\r\nHost: evil.test:2379\r\n\r\n")
-                    .answer();
+            Response rebound = client.sendRaw("GET /v2/keys HTTP/1.1\r\nHost: evil.test:2379\r\n\r\n")
+                    .response();
             assertThat(rebound.status()).isEqualTo(421);
             assertThat(rebound.body()).contains("\\\"evil.test\\\"").contains("--host-whitelist");
 
-            assertThat(client.send("GET", "/v2/keys/a").answer().status()).isEqualTo(404);
-            Answer foreignRead = client.send("GET", "/v2/keys", "Origin: http://elsewhere.test")
-                    .answer();
+            assertThat(client.send("GET", "/v2/keys/a").response().status()).isEqualTo(404);
+            Response foreignRead = client.send("GET", "/v2/keys", "Origin: http://elsewhere.test")
+                    .response();
             assertThat(foreignRead.status()).isEqualTo(200);
             assertThat(foreignRead.header("Access-Control-Allow-Origin")).isEqualTo("*");
         }
     }
 
     @Test
-    void aNamedOriginIsEchoedAndOthersGetNoCorsHeaders() throws IOException {
+    void sendsCorsHeadersOnlyToListedOrigins() throws IOException {
         ApiSettings.Access access = new ApiSettings.Access(Set.of("http://app.test"), Set.of("*"));
         try (InMemoryNode node = InMemoryNode.start(access);
                 RawClient client = new RawClient(node.port())) {
             assertThat(client.send("GET", "/v2/keys", "Origin: http://app.test")
-                            .answer()
+                            .response()
                             .header("Access-Control-Allow-Origin"))
                     .isEqualTo("http://app.test");
-            assertThat(client.send("GET", "/v2/keys").answer().headers())
+            assertThat(client.send("GET", "/v2/keys").response().headers())
                     .doesNotContainKeys(
                             "Access-Control-Allow-Origin",
                             "Access-Control-Allow-Methods",
@@ -222,7 +222,7 @@ final class WebGuardTest {
 
     private static int check(WebGuard guard, String method, String... headers) {
         return guard.check(method, "", headers(headers), Listener.LOOPBACK)
-                .map(WebGuard.Refusal::status)
+                .map(WebGuard.Rejection::status)
                 .orElse(PASSES);
     }
 

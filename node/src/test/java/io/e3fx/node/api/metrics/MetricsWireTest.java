@@ -2,7 +2,7 @@ package io.e3fx.node.api.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 /** {@code /metrics} and {@code /debug/vars} (cases metrics, debug-vars). */
 final class MetricsWireTest extends WireTest {
     @Test
-    void theTextIsThatOfPrometheus() throws IOException {
-        Answer answer = get("/metrics");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.header("Content-Type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
-        assertThat(answer.body())
+    void usesPrometheusTextFormat() throws IOException {
+        Response response = get("/metrics");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Content-Type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
+        assertThat(response.body())
                 .contains(
                         "\netcd_server_has_leader 1.0\n",
                         "\netcd_server_is_leader 1.0\n",
@@ -25,8 +25,8 @@ final class MetricsWireTest extends WireTest {
     }
 
     @Test
-    void requestsAreCountedWhenTheyAreAnswered() throws IOException {
-        client.send("PUT", "/v2/keys/a?value=1").answer();
+    void countsCompletedRequests() throws IOException {
+        client.send("PUT", "/v2/keys/a?value=1").response();
         get("/v2/keys/a");
         get("/v2/keys/nothing");
         get("/v2/members");
@@ -43,10 +43,10 @@ final class MetricsWireTest extends WireTest {
     }
 
     @Test
-    void callsOfTheV3ApiAreCountedByTheirStatus() throws IOException {
-        client.send("POST", "/v3/cluster/member/list", "Content-Length: 0").answer();
-        client.send("POST", "/v3/kv/range", "Content-Length: 0").answer();
-        client.sendJson("POST", "/v3/kv/put", "no JSON").answer();
+    void countsV3CallsByStatus() throws IOException {
+        client.send("POST", "/v3/cluster/member/list", "Content-Length: 0").response();
+        client.send("POST", "/v3/kv/range", "Content-Length: 0").response();
+        client.sendJson("POST", "/v3/kv/put", "no JSON").response();
         String of = "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 1.0\n";
         assertThat(get("/metrics").body())
                 .contains(
@@ -61,7 +61,7 @@ final class MetricsWireTest extends WireTest {
 
     @Test
     void watchesAreCountedAndNotTimed() throws IOException {
-        client.send("PUT", "/v2/keys/a?value=1").answer();
+        client.send("PUT", "/v2/keys/a?value=1").response();
         get("/v2/keys/a?wait=true&waitIndex=1");
         assertThat(get("/metrics").body())
                 .contains("\netcd_debugging_store_watch_requests_total 1.0\n")
@@ -71,16 +71,16 @@ final class MetricsWireTest extends WireTest {
     }
 
     @Test
-    void withoutALeaderThatIsTold() throws IOException {
+    void reportsMissingLeader() throws IOException {
         node.consensus().loseLeader();
         assertThat(get("/metrics").body()).contains("\netcd_server_has_leader 0.0\n");
     }
 
     @Test
-    void theVariablesAreLaidOutAsGosAre() throws IOException {
-        Answer answer = get("/debug/vars");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json; charset=utf-8");
-        assertThat(answer.body())
+    void formatsDebugVarsLikeGo() throws IOException {
+        Response response = get("/debug/vars");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json; charset=utf-8");
+        assertThat(response.body())
                 .matches("(?s)\\{\n\"cmdline\": \\[\"e3fx-node\",\"--name\",\"default\",\"http://host/\"],\n"
                         + "\"memstats\": \\{\"Alloc\":\\d+,.*},\n"
                         + "\"raft.status\": \\{\"id\":\"8e9e05c52164694d\",\"term\":1,\"commit\":10,"
@@ -88,7 +88,7 @@ final class MetricsWireTest extends WireTest {
                         + "\"progress\":\\{\"abc\":\\{\"match\":12,\"next\":13}}}\n}\n");
     }
 
-    private Answer get(String path) throws IOException {
-        return client.send("GET", path).answer();
+    private Response get(String path) throws IOException {
+        return client.send("GET", path).response();
     }
 }

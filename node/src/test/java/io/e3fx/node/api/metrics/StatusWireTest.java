@@ -2,7 +2,7 @@ package io.e3fx.node.api.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -31,16 +31,16 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
-    void theClusterVersionIsNotDecidedUntilTheLeaderHasSettledIt() throws IOException {
+    void clusterVersionIsUndecidedUntilLeaderSetsIt() throws IOException {
         node.consensus().replaceWith(unpublished());
         assertThat(get("/version").body()).isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"not_decided\"}");
     }
 
     @Test
     void aPublishedMemberWithALeaderAndAQuorumIsHealthy() throws IOException {
-        Answer answer = get("/health");
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
+        Response response = get("/health");
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
     }
 
     @Test
@@ -59,7 +59,7 @@ final class StatusWireTest extends WireTest {
     @Test
     void aMemberWithAnAlarmIsNotHealthyUnlessTheAlarmIsExcluded() throws IOException {
         Alarm full = new Alarm(1, Alarm.Kind.NOSPACE);
-        node.consensus().propose(new Command.OfV3<>(new V3Request.Arm(full), Instant.EPOCH));
+        node.consensus().propose(new Command.V3Operation<>(new V3Request.Arm(full), Instant.EPOCH));
 
         assertUnhealthy("ALARM NOSPACE");
         assertThat(get("/health?exclude=NOSPACE").body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
@@ -71,7 +71,7 @@ final class StatusWireTest extends WireTest {
         assertThat(get("/readyz/linearizable_read?verbose").body()).isEqualTo("[+]linearizable_read ok\nok\n");
         assertThat(get("/readyz/data_corruption").body()).isEqualTo("ok\n");
         Alarm corrupt = new Alarm(1, Alarm.Kind.CORRUPT);
-        node.consensus().propose(new Command.OfV3<>(new V3Request.Arm(corrupt), Instant.EPOCH));
+        node.consensus().propose(new Command.V3Operation<>(new V3Request.Arm(corrupt), Instant.EPOCH));
         node.consensus().failWith(new NotCommittedException("etcdserver: request timed out"));
 
         assertThat(get("/livez/serializable_read?verbose").body()).isEqualTo("[+]serializable_read ok\nok\n");
@@ -84,7 +84,7 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
-    void aMemberLivesWithoutAQuorumButIsNotReady() throws IOException {
+    void memberWithoutQuorumIsLiveButNotReady() throws IOException {
         assertThat(get("/livez").body()).isEqualTo("ok\n");
         assertThat(get("/readyz").body()).isEqualTo("ok\n");
         node.consensus().failWith(new NotCommittedException("etcdserver: request timed out"));
@@ -99,50 +99,50 @@ final class StatusWireTest extends WireTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/v2/members", "/v2/members/"})
-    void theMembersAreListedAndTheClusterIsNamed(String path) throws IOException {
-        Answer answer = get(path);
-        assertThat(answer.body()).isEqualTo("{\"members\":[" + MEMBER + "]}\n");
-        assertThat(answer.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
+    void listsMembersWithClusterId(String path) throws IOException {
+        Response response = get(path);
+        assertThat(response.body()).isEqualTo("{\"members\":[" + MEMBER + "]}\n");
+        assertThat(response.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
     }
 
     @Test
-    void theLeaderIsAMember() throws IOException {
+    void returnsLeaderAsMember() throws IOException {
         assertThat(get("/v2/members/leader").body()).isEqualTo(MEMBER + "\n");
     }
 
     @Test
-    void duringAnElectionThereIsNoLeaderToTell() throws IOException {
+    void reportsNoLeaderDuringElection() throws IOException {
         node.consensus().loseLeader();
-        Answer answer = get("/v2/members/leader");
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body()).isEqualTo("{\"message\":\"During election\"}");
+        Response response = get("/v2/members/leader");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body()).isEqualTo("{\"message\":\"During election\"}");
     }
 
     @Test
-    void theMachinesAreTheClientUrls() throws IOException {
+    void machinesEndpointListsClientUrls() throws IOException {
         assertThat(get("/v2/machines").body()).isEqualTo("http://127.0.0.1:0");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/v2", "/v2/keysfoo", "/v2/leader", "/v2/machines/", "/v2/stats/", "/nothing"})
-    void whatIsNotServedIsThePlain404(String path) throws IOException {
-        Answer answer = get(path);
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.body()).isEqualTo("404 page not found\n");
+    void unknownPathsReturnPlain404(String path) throws IOException {
+        Response response = get(path);
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.body()).isEqualTo("404 page not found\n");
     }
 
     private void assertUnhealthy(String reason) throws IOException {
-        Answer answer = get("/health");
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"" + reason + "\"}\n");
+        Response response = get("/health");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"" + reason + "\"}\n");
     }
 
     private static State unpublished() {
-        return State.founding(Membership.founding(
+        return State.initial(Membership.initial(
                 Map.of("default", List.of(new MemberUrl("http://localhost:2380"))), "etcd-cluster"));
     }
 
-    private Answer get(String path) throws IOException {
-        return client.send("GET", path).answer();
+    private Response get(String path) throws IOException {
+        return client.send("GET", path).response();
     }
 }

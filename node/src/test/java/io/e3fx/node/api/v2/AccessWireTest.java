@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.v2.TextList;
@@ -92,7 +92,7 @@ final class AccessWireTest {
         "'', PUT, /v2/auth/users/a/b, 400",
         "'', PUT, /v2/auth/users/a, 401",
     })
-    void whoMayIsAnsweredAndWhoMayNotIs401(String who, String method, String target, int status) throws IOException {
+    void servesPermittedRequestsAndReturns401Otherwise(String who, String method, String target, int status) throws IOException {
         assertThat(send(method, target, who).status()).isEqualTo(status);
     }
 
@@ -107,31 +107,31 @@ final class AccessWireTest {
                 "/version",
                 "/health",
             })
-    void openEndpointsAskForNothing(String target) throws IOException {
+    void publicEndpointsNeedNoCredentials(String target) throws IOException {
         assertThat(send("GET", target, "al:wrong").status()).isEqualTo(200);
     }
 
     @Test
-    void refusalAboutAKeyIsError110WithTheClusterButNoState() throws IOException {
-        Answer answer = send("GET", "/v2/keys/x", "");
+    void deniedKeyRequestReturnsError110WithClusterIdButNoState() throws IOException {
+        Response response = send("GET", "/v2/keys/x", "");
 
-        assertThat(answer.body()).isEqualTo(UNAUTHORIZED);
-        assertThat(answer.header("X-Etcd-Index")).isEqualTo("0");
-        assertThat(answer.headers())
+        assertThat(response.body()).isEqualTo(UNAUTHORIZED);
+        assertThat(response.header("X-Etcd-Index")).isEqualTo("0");
+        assertThat(response.headers())
                 .containsKey("X-Etcd-Cluster-Id")
                 .doesNotContainKeys("X-Raft-Index", "WWW-Authenticate");
     }
 
     @Test
-    void refusalAboutAllElseIsAMessageWithoutTheCluster() throws IOException {
-        Answer answer = send("GET", "/v2/auth/users", AL);
+    void deniedNonKeyRequestReturnsMessageWithoutClusterId() throws IOException {
+        Response response = send("GET", "/v2/auth/users", AL);
 
-        assertThat(answer.body()).isEqualTo("{\"message\":\"Insufficient credentials\"}");
-        assertThat(answer.headers()).doesNotContainKeys("X-Etcd-Cluster-Id", "WWW-Authenticate");
+        assertThat(response.body()).isEqualTo("{\"message\":\"Insufficient credentials\"}");
+        assertThat(response.headers()).doesNotContainKeys("X-Etcd-Cluster-Id", "WWW-Authenticate");
     }
 
     @Test
-    void newPasswordTakesThePlaceOfTheOldOneAtOnce() throws IOException {
+    void passwordChangeTakesEffectImmediately() throws IOException {
         assertThat(send("GET", "/v2/keys/pub/a", AL).status()).isEqualTo(404);
 
         putJson("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"t\"}", ROOT);
@@ -141,7 +141,7 @@ final class AccessWireTest {
     }
 
     @Test
-    void rightThatIsTakenAwayIsGoneAtOnce() throws IOException {
+    void revocationTakesEffectImmediately() throws IOException {
         assertThat(send("GET", "/v2/keys/pub/a", AL).status()).isEqualTo(404);
 
         putJson("/v2/auth/users/al", "{\"user\":\"al\",\"revoke\":[\"r\"]}", ROOT);
@@ -150,7 +150,7 @@ final class AccessWireTest {
     }
 
     @Test
-    void removedUserIsRefusedAtOnce() throws IOException {
+    void rejectsRemovedUserImmediately() throws IOException {
         send("GET", "/v2/keys/pub/a", AL);
 
         assertThat(send("DELETE", "/v2/auth/users/al", ROOT).status()).isEqualTo(200);
@@ -159,7 +159,7 @@ final class AccessWireTest {
     }
 
     @Test
-    void watchGoesOnWhenItsRightIsTakenAway() throws IOException {
+    void watchContinuesAfterPermissionIsRevoked() throws IOException {
         try (RawClient watcher = new RawClient(node.port())) {
             watcher.send("GET", "/v2/keys/pub/a?wait=true", authorization(AL));
             assertThat(watcher.head().status()).isEqualTo(200);
@@ -172,14 +172,14 @@ final class AccessWireTest {
     }
 
     @Test
-    void whenAuthIsOffAgainAnybodyMayDoAll() throws IOException {
+    void disablingAuthAllowsAllRequests() throws IOException {
         assertThat(send("DELETE", "/v2/auth/enable", ROOT).status()).isEqualTo(200);
 
         assertThat(send("PUT", "/v2/keys/x", "al:wrong").status()).isEqualTo(201);
     }
 
     @Test
-    void floodOfWrongPasswordsIsAnswered503BeyondTheLineAndKnownUsersGoOn() throws IOException {
+    void wrongPasswordFloodGets503WhileVerifiedUsersAreServed() throws IOException {
         List<RawClient> flood = new ArrayList<>();
         change(user("slow", SLOW, "r"));
         assertThat(send("GET", "/v2/keys/pub/a", AL).status()).isEqualTo(404);
@@ -190,7 +190,7 @@ final class AccessWireTest {
         }
         assertThat(send("GET", "/v2/keys/pub/a", AL).status()).isEqualTo(404);
         for (RawClient one : flood) {
-            statuses.add(one.answer().status());
+            statuses.add(one.response().status());
             one.close();
         }
 
@@ -216,13 +216,13 @@ final class AccessWireTest {
     }
 
     private void putJson(String target, String json, String who) throws IOException {
-        Answer answer = client.sendJson("PUT", target, json, authorization(who)).answer();
-        assertThat(answer.status()).as(answer.body()).isBetween(200, 201);
+        Response response = client.sendJson("PUT", target, json, authorization(who)).response();
+        assertThat(response.status()).as(response.body()).isBetween(200, 201);
     }
 
-    private Answer send(String method, String target, String who) throws IOException {
+    private Response send(String method, String target, String who) throws IOException {
         client.send(method, target, authorization(who));
-        return method.equals("HEAD") ? client.head() : client.answer();
+        return method.equals("HEAD") ? client.head() : client.response();
     }
 
     /** Builds the credentials header; an empty {@code who} sends no credentials. */

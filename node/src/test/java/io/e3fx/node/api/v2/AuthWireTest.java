@@ -2,7 +2,7 @@ package io.e3fx.node.api.v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import io.e3fx.node.machine.CommitUnknownException;
 import java.io.IOException;
@@ -17,28 +17,28 @@ final class AuthWireTest extends WireTest {
     private static final String TOO_LONG = "the request body is longer than 1048576 bytes";
 
     @Test
-    void newUserIsAnswered201WithItsRoles() throws IOException {
-        Answer answer = put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\"}");
+    void creatingUserReturns201WithRoleList() throws IOException {
+        Response response = put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\"}");
 
-        assertAnswer(answer, 201, "{\"user\":\"al\",\"roles\":null}\n");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
-        assertThat(answer.header("X-Etcd-Index")).isEqualTo("absent");
+        assertResponse(response, 201, "{\"user\":\"al\",\"roles\":null}\n");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
+        assertThat(response.header("X-Etcd-Index")).isEqualTo("absent");
         assertThat(etcdIndex()).as("3, four directories and the user").isEqualTo("8");
     }
 
     @Test
-    void newUserWithRolesIsAnswered200() throws IOException {
-        assertAnswer(
+    void creatingUserWithRolesReturns200() throws IOException {
+        assertResponse(
                 put("/v2/auth/users/al/", "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\"]}"),
                 200,
                 "{\"user\":\"al\",\"roles\":[\"r\"]}\n");
-        assertAnswer(get("/v2/auth/users/al"), 404, "{\"message\":\"auth: Role r does not exist.\"}");
-        assertAnswer(get("/v2/auth/users"), 200, "{\"users\":[{\"user\":\"al\"}]}\n");
+        assertResponse(get("/v2/auth/users/al"), 404, "{\"message\":\"auth: Role r does not exist.\"}");
+        assertResponse(get("/v2/auth/users"), 200, "{\"users\":[{\"user\":\"al\"}]}\n");
     }
 
     @Test
-    void userIsShownWithTheWholeOfItsRoles() throws IOException {
+    void returnsUserWithRoleDefinitions() throws IOException {
         put("/v2/auth/roles/r", "{\"role\":\"r\",\"permissions\":{\"kv\":{\"read\":[\"/<a>*\"]}}}");
         put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\",\"root\"]}");
         String user = "{\"user\":\"al\",\"roles\":["
@@ -47,12 +47,12 @@ final class AuthWireTest extends WireTest {
                 + "{\"role\":\"root\",\"permissions\":{\"kv\":{\"read\":[\"/*\"],"
                 + "\"write\":[\"/*\"]}}}]}";
 
-        assertAnswer(get("/v2/auth/users/al"), 200, user + "\n");
-        assertAnswer(get("/v2/auth/users"), 200, "{\"users\":[" + user + "]}\n");
+        assertResponse(get("/v2/auth/users/al"), 200, user + "\n");
+        assertResponse(get("/v2/auth/users"), 200, "{\"users\":[" + user + "]}\n");
     }
 
     @Test
-    void listLongerThanAPieceIsWhole() throws IOException {
+    void returnsListLargerThanOneChunk() throws IOException {
         String patterns = IntStream.range(0, 10_000)
                 .mapToObj("\"/some/key/%d\""::formatted)
                 .collect(Collectors.joining(","));
@@ -61,20 +61,20 @@ final class AuthWireTest extends WireTest {
         put("/v2/auth/users/al", "{\"user\":\"al\",\"password\":\"p\",\"roles\":[\"r\",\"r\",\"r\"]}");
         String role = "{\"role\":\"r\",\"permissions\":" + permissions + "}";
 
-        assertAnswer(
+        assertResponse(
                 get("/v2/auth/users/al"),
                 200,
                 "{\"user\":\"al\",\"roles\":[" + String.join(",", role, role, role) + "]}\n");
     }
 
     @Test
-    void removalAndSwitchAreAnsweredByAnEmptyBody() throws IOException {
+    void deletingAndTogglingAuthReturnEmptyBody() throws IOException {
         put("/v2/auth/roles/r", "{\"role\":\"r\"}");
 
-        Answer answer = client.send("DELETE", "/v2/auth/roles/r").answer();
+        Response response = client.send("DELETE", "/v2/auth/roles/r").response();
 
-        assertAnswer(answer, 200, "");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
+        assertResponse(response, 200, "");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ final class AuthWireTest extends WireTest {
         "POST, /v2/auth/users/a, 405",
         "POST, /v2/auth/enable, 405",
     })
-    void oddPathsAreAnsweredAsByEtcd(String method, String target, int status) throws IOException {
+    void handlesUnusualPathsLikeEtcd(String method, String target, int status) throws IOException {
         assertThat(client.send(method, target).head().status()).isEqualTo(status);
     }
 
@@ -108,17 +108,17 @@ final class AuthWireTest extends WireTest {
         "%00, \\u0000",
         "_h, _h",
     })
-    void nameIsAnyText(String inTarget, String inJson) throws IOException {
+    void acceptsSpecialCharactersInName(String inTarget, String inJson) throws IOException {
         String json = "{\"user\":\"" + inJson + "\",\"password\":\"p\"}";
 
         assertThat(put("/v2/auth/users/" + inTarget, json).status()).isEqualTo(201);
         assertThat(get("/v2/auth/users/" + inTarget).status()).isEqualTo(200);
-        assertThat(client.send("DELETE", "/v2/auth/users/" + inTarget).answer().status())
+        assertThat(client.send("DELETE", "/v2/auth/users/" + inTarget).response().status())
                 .isEqualTo(200);
     }
 
     @Test
-    void nameIsAsLongAsARequestLineAllows() throws IOException {
+    void acceptsNameUpToRequestLineLimit() throws IOException {
         String name = "n".repeat(4000);
         String json = "{\"user\":\"" + name + "\",\"password\":\"p\"}";
 
@@ -128,47 +128,47 @@ final class AuthWireTest extends WireTest {
     }
 
     @Test
-    void bodyOfTheLongestSizeIsReadAndALongerOneIsNot() throws IOException {
+    void enforcesBodySizeLimit() throws IOException {
         String start = "{\"user\":\"a\",\"password\":\"p\",\"x\":\"";
-        int room = V2Limits.DEFAULT.json().bytes() - start.length() - 2;
-        String longest = start + "x".repeat(room) + "\"}";
+        int capacity = V2Limits.DEFAULT.json().bytes() - start.length() - 2;
+        String longest = start + "x".repeat(capacity) + "\"}";
 
         assertThat(put("/v2/auth/users/a", longest).status()).isEqualTo(201);
-        assertAnswer(put("/v2/auth/users/a", longest + " "), 413, message(TOO_LONG));
+        assertResponse(put("/v2/auth/users/a", longest + " "), 413, message(TOO_LONG));
         assertThat(put("/v2/auth/users/a", longest).status()).isEqualTo(200);
     }
 
     @Test
-    void withoutABodyThereIsNoJson() throws IOException {
-        assertAnswer(client.send("PUT", "/v2/auth/users/a").answer(), 400, message("Invalid JSON in request body."));
+    void missingBodyIsInvalidJson() throws IOException {
+        assertResponse(client.send("PUT", "/v2/auth/users/a").response(), 400, message("Invalid JSON in request body."));
     }
 
     @Test
-    void whatTheClusterDoesNotAnswerIs500() throws IOException {
+    void consensusFailureReturns500() throws IOException {
         node.consensus().failWith(new CommitUnknownException("no quorum"));
 
-        assertAnswer(put("/v2/auth/roles/r", "{\"role\":\"r\"}"), 500, message("Internal Server Error"));
+        assertResponse(put("/v2/auth/roles/r", "{\"role\":\"r\"}"), 500, message("Internal Server Error"));
         assertThat(get("/v2/auth/roles").status()).isEqualTo(200);
     }
 
     private String etcdIndex() throws IOException {
-        return client.send("GET", "/v2/keys/none").answer().header("X-Etcd-Index");
+        return client.send("GET", "/v2/keys/none").response().header("X-Etcd-Index");
     }
 
-    private Answer get(String target) throws IOException {
-        return client.send("GET", target).answer();
+    private Response get(String target) throws IOException {
+        return client.send("GET", target).response();
     }
 
-    private Answer put(String target, String json) throws IOException {
-        return client.sendJson("PUT", target, json).answer();
+    private Response put(String target, String json) throws IOException {
+        return client.sendJson("PUT", target, json).response();
     }
 
     private static String message(String text) {
         return "{\"message\":\"" + text + "\"}";
     }
 
-    private static void assertAnswer(Answer answer, int status, String body) {
-        assertThat(answer.body()).isEqualTo(body);
-        assertThat(answer.status()).isEqualTo(status);
+    private static void assertResponse(Response response, int status, String body) {
+        assertThat(response.body()).isEqualTo(body);
+        assertThat(response.status()).isEqualTo(status);
     }
 }

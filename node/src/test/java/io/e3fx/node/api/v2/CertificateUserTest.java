@@ -31,7 +31,7 @@ final class CertificateUserTest {
             new V2PasswordHash("$2b$04$ZcdLW/If27j0/hoUDYxP..R7PUzsTUqTKqM2YIcVB9lfOmvnfNuzy");
 
     @Test
-    void userMayWhatItsRolesMayWithoutAPassword() throws Exception {
+    void certificateUserGetsRolePermissionsWithoutPassword() throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "r")) {
             assertThat(get(node, "/v2/keys/r")).isEqualTo(404);
             assertThat(get(node, "/v2/keys/pub")).as("not what guests may").isEqualTo(401);
@@ -40,7 +40,7 @@ final class CertificateUserTest {
     }
 
     @Test
-    void userWithTheRoleRootMayAll() throws Exception {
+    void rootRoleGrantsFullAccess() throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "root")) {
             assertThat(get(node, "/v2/auth/users")).isEqualTo(200);
             assertThat(get(node, "/v2/keys")).isEqualTo(200);
@@ -48,7 +48,7 @@ final class CertificateUserTest {
     }
 
     @Test
-    void whoSaysAnotherNameNeedsItsPassword() throws Exception {
+    void basicCredentialsTakePrecedenceOverCertificate() throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "root")) {
             assertThat(get(node, "/v2/keys", "Authorization: Basic cm9vdDpwcA=="))
                     .isEqualTo(401);
@@ -56,7 +56,7 @@ final class CertificateUserTest {
     }
 
     @Test
-    void certificateOfNobodyIsAGuests() throws Exception {
+    void unknownCertificateUserIsGuest() throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "somebody", "root")) {
             assertThat(get(node, "/v2/keys/pub")).isEqualTo(404);
             assertThat(get(node, "/v2/auth/users")).isEqualTo(401);
@@ -64,7 +64,7 @@ final class CertificateUserTest {
     }
 
     @Test
-    void withoutTheFlagACertificateNamesNobody() throws Exception {
+    void ignoresCertificateUserWithoutClientCertAuth() throws Exception {
         try (InMemoryNode node = start(Certificates.REQUIRED, "client", "root")) {
             assertThat(get(node, "/v2/keys/pub")).isEqualTo(404);
             assertThat(get(node, "/v2/auth/users")).isEqualTo(401);
@@ -85,7 +85,7 @@ final class CertificateUserTest {
                     new V3AuthChange.GrantRole(v3Root, "root"),
                     new V3AuthChange.Enable())) {
                 node.consensus()
-                        .propose(new Command.OfV3Auth(change, new Caller.Member(), Instant.EPOCH))
+                        .propose(new Command.ChangeV3Auth(change, new Caller.Member(), Instant.EPOCH))
                         .join();
             }
 
@@ -119,7 +119,7 @@ final class CertificateUserTest {
         try (RawClient client = new RawClient(TestTls.client("client")
                 .getSocketFactory()
                 .createSocket(InetAddress.getLoopbackAddress(), node.port()))) {
-            return client.send(method, target, headers).answer().status();
+            return client.send(method, target, headers).response().status();
         }
     }
 }

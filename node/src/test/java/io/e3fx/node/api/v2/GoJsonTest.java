@@ -53,7 +53,7 @@ class GoJsonTest {
                 "/**/{\"user\":\"a\"}",
                 "\u001e{\"user\":\"a\"}",
             })
-    void whatGoRefusesIsRefused(String body) {
+    void rejectsBodiesThatGoRejects(String body) {
         assertThatThrownBy(() -> user(body)).isInstanceOf(GoJson.MismatchException.class);
     }
 
@@ -72,7 +72,7 @@ class GoJsonTest {
                 "{\"user\":\"a\",\"x\":{\"a\":[1,-0,1E+2,1e999999,{\"b\":null}]},\"password\":\"p\"}",
                 "{\"u\u0131er\":\"x\",\"user\":\"a\",\"password\":\"p\",\"roles\":null}",
             })
-    void whatGoReadsIsRead(String body) throws Exception {
+    void acceptsBodiesThatGoAccepts(String body) throws Exception {
         assertThat(user(body)).isEqualTo(new UserRequest("a", "p", TextList.ABSENT, List.of(), List.of()));
     }
 
@@ -85,7 +85,7 @@ class GoJsonTest {
     }
 
     @Test
-    void listsThatAreGivenAreTakenInTheirOrder() throws Exception {
+    void preservesListOrder() throws Exception {
         assertThat(user("{\"roles\":[\"b\",\"a\",null],\"grant\":[\"x\"],\"revoke\":[]}"))
                 .isEqualTo(new UserRequest("", "", TextList.of("b", "a", ""), List.of("x"), List.of()));
         assertThat(user("{\"roles\":[\"b\"],\"roles\":[]}").roles()).isEqualTo(TextList.of());
@@ -93,14 +93,14 @@ class GoJsonTest {
     }
 
     @Test
-    void eachByteThatIsNoUtf8IsReplaced() throws Exception {
+    void replacesEachInvalidUtf8Byte() throws Exception {
         byte[] body = "{\"user\":\"\u00ff\u00ed\u00a0\u0080\"}".getBytes(ISO_8859_1);
 
         assertThat(UserRequest.read(body).name()).isEqualTo("\ufffd".repeat(4));
     }
 
     @Test
-    void halfOfAPairIsReplaced() throws Exception {
+    void replacesLoneSurrogate() throws Exception {
         assertThat(user("{\"user\":\"\\ud83d\\ude00 \\ud83dx \\ude00\"}").name())
                 .isEqualTo("\ud83d\ude00 \ufffdx \ufffd");
     }
@@ -112,7 +112,7 @@ class GoJsonTest {
     }
 
     @Test
-    void numbersNamesAndTextsMayBeAsLongAsTheBody() throws Exception {
+    void tokenLengthIsLimitedOnlyByBodySize() throws Exception {
         String longText = "9".repeat(300_000);
 
         assertThat(user("{\"x\":" + longText + ",\"user\":\"a\"}").name()).isEqualTo("a");
@@ -121,7 +121,7 @@ class GoJsonTest {
     }
 
     @Test
-    void rolesPermissionsAreReadInAnyCase() throws Exception {
+    void permissionFieldNamesAreCaseInsensitive() throws Exception {
         assertThat(role("{\"role\":\"r\",\"permissions\":{\"KV\":" + "{\"READ\":[\"/b\",\"/a\"],\"x\":1}}}"))
                 .isEqualTo(new RoleRequest(
                         "r",
@@ -146,13 +146,13 @@ class GoJsonTest {
     }
 
     @Test
-    void grantOfNothingIsNoUpdate() throws Exception {
+    void emptyGrantIsNotAnUpdate() throws Exception {
         assertThat(role("{\"role\":\"r\",\"grant\":{\"kv\":{\"read\":[]}}}").isUpdate())
                 .isFalse();
     }
 
     @Test
-    void passwordIsNeverShown() throws Exception {
+    void toStringHidesPassword() throws Exception {
         assertThat(user("{\"user\":\"a\",\"password\":\"hunter2\"}")).hasToString("UserRequest[a]");
     }
 

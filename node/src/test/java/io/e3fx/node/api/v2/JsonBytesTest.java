@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class JsonBytesTest {
     @Test
-    void plainTextStaysAsItIs() {
+    void leavesPlainTextUnchanged() {
         assertThat(text(bytes("Hello foo ~!'/#"))).isEqualTo("\"Hello foo ~!'/#\"");
     }
 
@@ -43,7 +43,7 @@ final class JsonBytesTest {
     }
 
     @Test
-    void deleteIsNoControlCharacter() {
+    void doesNotEscapeDelCharacter() {
         assertThat(text(ofHex("7f"))).isEqualTo("\"\u007f\"");
     }
 
@@ -55,7 +55,7 @@ final class JsonBytesTest {
         "f48fbfbf, 1, the last character",
         "ee8080, 1, private use",
     })
-    void charactersBeyondAsciiStayAsTheyAre(String hex, int characters, String what) {
+    void leavesNonAsciiCharactersUnchanged(String hex, int characters, String what) {
         String expected = new String(raw(hex), UTF_8);
         assertThat(expected.codePointCount(0, expected.length())).as(what).isEqualTo(characters);
         assertThat(text(ofHex(hex))).isEqualTo("\"" + expected + "\"");
@@ -75,7 +75,7 @@ final class JsonBytesTest {
         "f5808080, 4, no first byte of four",
         "f09f98, 3, the fourth byte is missing",
     })
-    void eachByteThatIsNoUtf8IsReplaced(String hex, int replaced, String what) {
+    void replacesEachInvalidUtf8Byte(String hex, int replaced, String what) {
         String expected = "a" + "\\ufffd".repeat(replaced) + "b";
         assertThat(text(ofHex("61" + hex + "62"))).as(what).isEqualTo("\"" + expected + "\"");
     }
@@ -87,7 +87,7 @@ final class JsonBytesTest {
     }
 
     @Test
-    void itGrowsAsNeeded() {
+    void bufferGrowsAsNeeded() {
         JsonBytes json = new JsonBytes(0);
         for (int i = 0; i < 1000; i++) {
             json.text("x\n").number(i);

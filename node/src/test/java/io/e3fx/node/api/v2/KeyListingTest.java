@@ -24,7 +24,7 @@ final class KeyListingTest {
     }
 
     @Test
-    void childrenComeSortedAndDirectoriesStayClosedUnlessRecursive() {
+    void sortsChildrenAndExpandsDirectoriesOnlyIfRecursive() {
         set("/d/b", "2");
         set("/d/a/x", "1");
 
@@ -45,7 +45,7 @@ final class KeyListingTest {
     }
 
     @Test
-    void hiddenNamesAreLeftOutAtAnyDepthButShownByTheirOwnPath() {
+    void omitsHiddenKeysUnlessRequestedDirectly() {
         set("/d/_h/x", "1");
         set("/d/e/_y", "1");
 
@@ -58,7 +58,7 @@ final class KeyListingTest {
     }
 
     @Test
-    void aTtlIsShownAsWhatIsLeftAndLeftOutWhenNothingIs() {
+    void showsRemainingTtlOnlyIfPositive() {
         apply(store.set(
                 KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.after(10, NOW.minusMillis(9500)), NOW));
         apply(store.set(KeyPath.of("/b"), new Content.Folder(), Expiry.after(0, NOW), NOW));
@@ -68,7 +68,7 @@ final class KeyListingTest {
     }
 
     @Test
-    void aKeyMayBeThousandsOfNamesDeep() {
+    void supportsKeysThousandsOfLevelsDeep() {
         String deep = "/d".repeat(3000);
         set(deep, "1");
 
@@ -80,7 +80,7 @@ final class KeyListingTest {
     }
 
     @Test
-    void inPiecesItIsTheSameAsAtOnce() {
+    void chunkedOutputEqualsUnchunkedOutput() {
         for (int i = 0; i < 300; i++) {
             set("/d" + i % 7 + "/k" + i, "<" + i + ">");
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class KeyParametersTest {
     @ParameterizedTest
     @ValueSource(strings = {"recursive", "sorted", "wait", "dir", "quorum", "stream", "noValueOnSuccess"})
-    void aFlagThatIsNoBooleanIsError209(String flag) {
+    void nonBooleanFlagIsError209(String flag) {
         for (String value : new String[] {"", "=", "=foo", "=2", "=yes", "=tRUE", "=+true"}) {
             assertThat(problem("GET", "", flag + value)).as(value).isEqualTo("209 invalid value for \"" + flag + "\"");
         }
@@ -72,17 +72,17 @@ final class KeyParametersTest {
                 "stream=y&quorum=z&dir=w, 209 invalid value for \"dir\"",
                 "stream=y&quorum=z, 209 invalid value for \"quorum\"",
             })
-    void theFirstProblemInEtcdsOrderEndsTheRequest(String query, String problem) {
+    void reportsFirstErrorInEtcdOrder(String query, String problem) {
         assertThat(problem("PUT", "", query)).isEqualTo(problem);
     }
 
     @Test
-    void aProblemOfTheBodyGoesBeforeOneOfTheQuery() {
+    void bodyErrorTakesPrecedenceOverQueryError() {
         assertThat(problem("PUT", "value=%1", "x=%2")).isEqualTo("210 invalid URL escape \"%1\"");
     }
 
     @Test
-    void theBodyGoesBeforeTheQueryAndTheFirstOfRepeatedOnesCounts() throws MalformedRequestException {
+    void prefersBodyOverQueryAndFirstDuplicate() throws MalformedRequestException {
         KeyParameters parameters = parse("PUT", "value=b1&value=b2", "value=q&ttl=5&ttl=x");
         assertThat(parameters.value()).isEqualTo(Bytes.of("b1"));
         assertThat(parameters.ttlSeconds()).isEqualTo(OptionalLong.of(5));
@@ -103,14 +103,14 @@ final class KeyParametersTest {
     }
 
     @Test
-    void numbersGoUpTo64BitsWithoutASign() throws MalformedRequestException {
+    void parsesUnsigned64BitNumbers() throws MalformedRequestException {
         KeyParameters parameters = parse("GET", "", "waitIndex=18446744073709551615&prevIndex=007");
         assertThat(parameters.waitIndex()).isEqualTo(-1);
         assertThat(parameters.condition()).contains(new V2Condition(Optional.empty(), 7));
     }
 
     @Test
-    void aPrevIndexOfZeroIsNoCondition() throws MalformedRequestException {
+    void zeroPrevIndexMeansNoCondition() throws MalformedRequestException {
         assertThat(parse("PUT", "", "prevIndex=0").condition()).isEmpty();
     }
 
@@ -127,7 +127,7 @@ final class KeyParametersTest {
         "a/b; c=d; c=e, mime: duplicate parameter name",
         "a/b; c=d; C=d, mime: duplicate parameter name",
     })
-    void aContentTypeThatIsNoneIsError210(String contentType, String cause) {
+    void invalidContentTypeIsError210(String contentType, String cause) {
         MalformedRequestException problem =
                 catchThrowableOfType(MalformedRequestException.class, () -> MediaType.of(contentType));
         assertThat(describe(problem.error())).isEqualTo("210 " + cause);
@@ -141,7 +141,7 @@ final class KeyParametersTest {
                 "application/x-www-form-urlencoded; charset=utf-8",
                 "application/x-www-form-urlencoded ; a=\"b;\\\"c\" ;",
             })
-    void aFormIsKnownByItsTypeWhateverItsParameters(String contentType) throws MalformedRequestException {
+    void recognizesFormTypeRegardlessOfParameters(String contentType) throws MalformedRequestException {
         assertThat(MediaType.of(contentType)).isEqualTo(MediaType.FORM);
     }
 

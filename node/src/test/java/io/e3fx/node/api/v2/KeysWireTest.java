@@ -2,7 +2,7 @@ package io.e3fx.node.api.v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.machine.CommitUnknownException;
@@ -22,14 +22,14 @@ final class KeysWireTest extends WireTest {
             "Access-Control-Allow-Origin", "*");
 
     @Test
-    void aFirstPutIsAnswered201WithTheWholeEventAndAllHeaders() throws IOException {
-        Answer answer = put("/v2/keys/foo", "value=Hello+foo");
+    void firstPutReturns201WithEventAndHeaders() throws IOException {
+        Response response = put("/v2/keys/foo", "value=Hello+foo");
 
-        assertThat(answer.status()).isEqualTo(201);
-        assertThat(answer.body()).isEqualTo("""
+        assertThat(response.status()).isEqualTo(201);
+        assertThat(response.body()).isEqualTo("""
                         {"action":"set","node":{"key":"/foo","value":"Hello foo","modifiedIndex":4,"createdIndex":4}}
                         """);
-        assertThat(withoutDate(answer))
+        assertThat(withoutDate(response))
                 .isEqualTo(with(
                         CORS,
                         "Content-Type",
@@ -47,28 +47,28 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void asksAndAnswersGoOnOverOneConnection() throws IOException {
+    void servesSeveralRequestsOnOneConnection() throws IOException {
         put("/v2/keys/a", "value=1");
         assertThat(put("/v2/keys/a", "value=2").body()).isEqualTo("""
                         {"action":"set","node":{"key":"/a","value":"2","modifiedIndex":5,"createdIndex":5},"prevNode":{"key":"/a","value":"1","modifiedIndex":4,"createdIndex":4}}
                         """);
-        assertThat(client.send("GET", "/v2/keys/a").answer().body()).isEqualTo("""
+        assertThat(client.send("GET", "/v2/keys/a").response().body()).isEqualTo("""
                         {"action":"get","node":{"key":"/a","value":"2","modifiedIndex":5,"createdIndex":5}}
                         """);
-        assertThat(client.send("DELETE", "/v2/keys/a").answer().body()).isEqualTo("""
+        assertThat(client.send("DELETE", "/v2/keys/a").response().body()).isEqualTo("""
                         {"action":"delete","node":{"key":"/a","modifiedIndex":6,"createdIndex":5},"prevNode":{"key":"/a","value":"2","modifiedIndex":5,"createdIndex":5}}
                         """);
     }
 
     @Test
-    void errorsOfTheStoreSayTheIndexButNothingOfRaft() throws IOException {
-        Answer answer = client.send("GET", "/v2/keys/a/b").answer();
+    void storeErrorsHaveEtcdIndexButNoRaftHeaders() throws IOException {
+        Response response = client.send("GET", "/v2/keys/a/b").response();
 
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.body()).isEqualTo("""
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.body()).isEqualTo("""
                         {"errorCode":100,"message":"Key not found","cause":"/a","index":3}
                         """);
-        assertThat(withoutDate(answer))
+        assertThat(withoutDate(response))
                 .isEqualTo(with(
                         CORS,
                         "Content-Type",
@@ -83,17 +83,17 @@ final class KeysWireTest extends WireTest {
 
     @Test
     void malformedParametersHaveIndex0() throws IOException {
-        Answer answer = client.send("GET", "/v2/keys/a?recursive=maybe").answer();
+        Response response = client.send("GET", "/v2/keys/a?recursive=maybe").response();
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.header("X-Etcd-Index")).isEqualTo("0");
-        assertThat(answer.body()).isEqualTo("""
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.header("X-Etcd-Index")).isEqualTo("0");
+        assertThat(response.body()).isEqualTo("""
                         {"errorCode":209,"message":"Invalid field","cause":"invalid value for \\"recursive\\"","index":0}
                         """);
     }
 
     @Test
-    void aTtlBecomesAnExpirationAndARest() throws IOException {
+    void returnsExpirationAndRemainingTtl() throws IOException {
         assertThat(put("/v2/keys/a", "value=1&ttl=100").body())
                 .matches("(?s)\\{\"action\":\"set\",\"node\":\\{\"key\":\"/a\",\"value\":\"1\","
                         + "\"expiration\":\"[-0-9T:.]+Z\",\"ttl\":100,"
@@ -104,49 +104,49 @@ final class KeysWireTest extends WireTest {
     void noValueOnSuccessLeavesOnlyTheAction() throws IOException {
         assertThat(put("/v2/keys/a?noValueOnSuccess=true", "value=1").body()).isEqualTo("{\"action\":\"set\"}\n");
         assertThat(client.send("DELETE", "/v2/keys/a?noValueOnSuccess=true")
-                        .answer()
+                        .response()
                         .body())
                 .contains("prevNode");
     }
 
     @Test
-    void postMakesKeysInOrder() throws IOException {
-        Answer answer = client.sendForm("POST", "/v2/keys/q", "value=job").answer();
+    void postCreatesInOrderKeys() throws IOException {
+        Response response = client.sendForm("POST", "/v2/keys/q", "value=job").response();
 
-        assertThat(answer.status()).isEqualTo(201);
-        assertThat(answer.body()).contains("\"key\":\"/q/00000000000000000004\"");
+        assertThat(response.status()).isEqualTo(201);
+        assertThat(response.body()).contains("\"key\":\"/q/00000000000000000004\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"text/plain", "form", ""})
-    void aBodyOfAnotherTypeIsNotLookedAt(String contentType) throws IOException {
+    void ignoresNonFormBody(String contentType) throws IOException {
         client.sendRaw("PUT /v2/keys/a HTTP/1.1\r\nHost: x\r\nContent-Type: "
                 + contentType
                 + "\r\nContent-Length: 7\r\n\r\nvalue=1");
-        assertThat(client.answer().body()).contains("\"value\":\"\"");
-        assertThat(client.send("GET", "/v2/keys/a").answer().status()).isEqualTo(200);
+        assertThat(client.response().body()).contains("\"value\":\"\"");
+        assertThat(client.send("GET", "/v2/keys/a").response().status()).isEqualTo(200);
     }
 
     @Test
-    void aFormMayComeInChunksAndAfterContinue() throws IOException {
+    void acceptsChunkedFormAndExpectContinue() throws IOException {
         client.sendRaw("PUT /v2/keys/a HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\n"
                 + "Content-Type: application/x-www-form-urlencoded\r\n"
                 + "Transfer-Encoding: chunked\r\n\r\n");
         assertThat(client.head().status()).isEqualTo(100);
         client.sendRaw("6\r\nvalue=\r\n5\r\nhello\r\n0\r\n\r\n");
-        assertThat(client.answer().body()).contains("\"value\":\"hello\"");
+        assertThat(client.response().body()).contains("\"value\":\"hello\"");
     }
 
     @Test
-    void aFormOfTenMebibytesIsTakenAndOneByteMoreIsError210() throws IOException {
+    void limitsFormToTenMebibytesWithError210() throws IOException {
         int limit = V2Limits.DEFAULT.form().bytes();
         assertThat(put("/v2/keys/a?noValueOnSuccess=1", form(limit)).status()).isEqualTo(201);
-        Answer answer = put("/v2/keys/a", form(limit + 1));
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body()).isEqualTo("""
+        Response response = put("/v2/keys/a", form(limit + 1));
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.body()).isEqualTo("""
                         {"errorCode":210,"message":"Invalid POST form","cause":"http: POST too large","index":0}
                         """);
-        assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
     }
 
     private static String form(int bytes) {
@@ -156,21 +156,21 @@ final class KeysWireTest extends WireTest {
     @Test
     void headHasTheHeadersOfGetAndNoBody() throws IOException {
         put("/v2/keys/a", "value=1");
-        Map<String, String> get = withoutDate(client.send("GET", "/v2/keys/a").answer());
-        Answer head = client.send("HEAD", "/v2/keys/a").head();
+        Map<String, String> get = withoutDate(client.send("GET", "/v2/keys/a").response());
+        Response head = client.send("HEAD", "/v2/keys/a").head();
 
         assertThat(withoutDate(head)).isEqualTo(get);
-        assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PATCH", "TRACE", "FOO", "get"})
-    void otherMethodsAreRefusedBeforeAnythingElse(String method) throws IOException {
-        Answer answer = client.send(method, "/v2/keys/a?recursive=x").answer();
+    void rejectsUnsupportedMethodsFirst(String method) throws IOException {
+        Response response = client.send(method, "/v2/keys/a?recursive=x").response();
 
-        assertThat(answer.status()).isEqualTo(405);
-        assertThat(answer.body()).isEqualTo("Method Not Allowed\n");
-        assertThat(withoutDate(answer))
+        assertThat(response.status()).isEqualTo(405);
+        assertThat(response.body()).isEqualTo("Method Not Allowed\n");
+        assertThat(withoutDate(response))
                 .isEqualTo(with(
                         CORS,
                         "Allow",
@@ -184,8 +184,8 @@ final class KeysWireTest extends WireTest {
     }
 
     @Test
-    void uncleanPathsAreSentToTheCleanOnes() throws IOException {
-        Answer get = client.send("GET", "/v2/keys//a?recursive=true&x=%20").answer();
+    void redirectsNonCanonicalPaths() throws IOException {
+        Response get = client.send("GET", "/v2/keys//a?recursive=true&x=%20").response();
         assertThat(get.status()).isEqualTo(301);
         assertThat(get.header("Location")).isEqualTo("/v2/keys/a?recursive=true&x=%20");
         assertThat(get.header("Content-Type")).isEqualTo("text/html; charset=utf-8");
@@ -194,7 +194,7 @@ final class KeysWireTest extends WireTest {
 
                         """);
 
-        Answer put = put("/v2/keys/a/../b", "value=1");
+        Response put = put("/v2/keys/a/../b", "value=1");
         assertThat(put.status()).isEqualTo(301);
         assertThat(put.header("Location")).isEqualTo("/v2/keys/b");
         assertThat(put.header("Content-Type")).isEqualTo("absent");
@@ -209,15 +209,15 @@ final class KeysWireTest extends WireTest {
         "http://h, /",
         "http://h/a/../b, /b",
     })
-    void pathsThatLeadAboveTheRootAndAbsoluteTargetsAreSentToTheCleanPathToo(String target, String location)
+    void redirectsPathsAboveRootAndAbsoluteTargets(String target, String location)
             throws IOException {
-        Answer answer = client.send("GET", target).answer();
-        assertThat(answer.status()).isEqualTo(301);
-        assertThat(answer.header("Location")).isEqualTo(location);
+        Response response = client.send("GET", target).response();
+        assertThat(response.status()).isEqualTo(301);
+        assertThat(response.header("Location")).isEqualTo(location);
     }
 
     @Test
-    void keysMayHoldWhateverCanBeEscaped() throws IOException {
+    void keysMayContainAnyEscapedBytes() throws IOException {
         assertThat(put("/v2/keys/x%2Fy", "value=1").body()).contains("\"key\":\"/x/y\"");
         assertThat(put("/v2/keys/q%3Fz%25", "value=1").body()).contains("\"key\":\"/q?z%\"");
         assertThat(put("/v2/keys/%FF;a=b", "value=1").body()).contains("\"key\":\"/\\ufffd;a=b\"");
@@ -234,7 +234,7 @@ final class KeysWireTest extends WireTest {
                 {"errorCode":300,"message":"Raft Internal Error","cause":"etcdserver: request timed out","index":0}
                 """;
         node.consensus().failWith(new NotCommittedException("no leader"));
-        Answer get = client.send("GET", "/v2/keys?quorum=true").answer();
+        Response get = client.send("GET", "/v2/keys?quorum=true").response();
         assertThat(get.status()).isEqualTo(500);
         assertThat(get.body()).isEqualTo(timedOut);
         assertThat(get.header("X-Etcd-Index")).isEqualTo("0");
@@ -242,12 +242,12 @@ final class KeysWireTest extends WireTest {
         node.consensus().failWith(new CommitUnknownException("no answer"));
         assertThat(put("/v2/keys/a", "value=1").body()).isEqualTo(timedOut);
 
-        assertThat(client.send("GET", "/v2/keys").answer().status()).isEqualTo(200);
+        assertThat(client.send("GET", "/v2/keys").response().status()).isEqualTo(200);
     }
 
     @Test
-    void quorumGoesBeforeWait() throws IOException {
-        assertThat(client.send("GET", "/v2/keys?quorum=true&wait=true").answer().body())
+    void quorumTakesPrecedenceOverWait() throws IOException {
+        assertThat(client.send("GET", "/v2/keys?quorum=true&wait=true").response().body())
                 .isEqualTo("{\"action\":\"get\",\"node\":{\"dir\":true}}\n");
     }
 
@@ -263,54 +263,54 @@ final class KeysWireTest extends WireTest {
         "CONNECT, h:1, 404, 404 page not found",
         "GET, /v2, 404, 404 page not found",
     })
-    void whatIsNotServedIsAPlainPage(String method, String target, int status, String text) throws IOException {
-        Answer answer = client.send(method, target).answer();
+    void unsupportedRequestsGetPlainTextError(String method, String target, int status, String text) throws IOException {
+        Response response = client.send(method, target).response();
 
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer.body().stripTrailing()).isEqualTo(text);
-        assertThat(answer.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response.body().stripTrailing()).isEqualTo(text);
+        assertThat(response.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
     }
 
     @Test
-    void aRequestWithoutAHostIsRefused() throws IOException {
-        Answer answer = client.sendRaw("GET /v2/keys HTTP/1.1\r\n\r\n").answer();
+    void rejectsRequestWithoutHost() throws IOException {
+        Response response = client.sendRaw("GET /v2/keys HTTP/1.1\r\n\r\n").response();
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body()).isEqualTo("400 Bad Request: missing required Host header");
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.body()).isEqualTo("400 Bad Request: missing required Host header");
     }
 
     @Test
-    void aRequestLineOf4096BytesIsTakenAndOneMoreIsNot() throws IOException {
+    void limitsRequestLineTo4096Bytes() throws IOException {
         int others = "GET /v2/keys/ HTTP/1.1\r\n".length();
         String longest = "/v2/keys/" + "k".repeat(ApiLimits.DEFAULT.head().lineBytes() - others);
 
-        assertThat(client.send("GET", longest).answer().status()).isEqualTo(404);
-        assertThat(client.send("GET", longest + "k").answer().status()).isEqualTo(414);
+        assertThat(client.send("GET", longest).response().status()).isEqualTo(404);
+        assertThat(client.send("GET", longest + "k").response().status()).isEqualTo(414);
         assertThat(client.isAtEnd()).isTrue();
     }
 
     @Test
-    void headersBeyondTheLimitAreRefused() throws IOException {
+    void rejectsOversizedHeaders() throws IOException {
         String big = "X: " + "x".repeat(ApiLimits.DEFAULT.head().bytes());
 
-        assertThat(client.send("GET", "/version", big).answer().status()).isEqualTo(431);
+        assertThat(client.send("GET", "/version", big).response().status()).isEqualTo(431);
     }
 
     @Test
-    void optionsIsAnEmptyAnswerForEveryPath() throws IOException {
-        Answer answer = client.send("OPTIONS", "/no//where").answer();
+    void optionsReturnsEmptyResponseForEveryPath() throws IOException {
+        Response response = client.send("OPTIONS", "/no//where").response();
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(withoutDate(answer)).isEqualTo(with(CORS, "Content-Length", "0"));
-        assertThat(withoutDate(client.send("OPTIONS", "*").answer())).isEqualTo(Map.of("Content-Length", "0"));
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(withoutDate(response)).isEqualTo(with(CORS, "Content-Length", "0"));
+        assertThat(withoutDate(client.send("OPTIONS", "*").response())).isEqualTo(Map.of("Content-Length", "0"));
     }
 
-    private Answer put(String target, String form) throws IOException {
-        return client.sendForm("PUT", target, form).answer();
+    private Response put(String target, String form) throws IOException {
+        return client.sendForm("PUT", target, form).response();
     }
 
-    private static Map<String, String> withoutDate(Answer answer) {
-        Map<String, String> headers = new TreeMap<>(answer.headers());
+    private static Map<String, String> withoutDate(Response response) {
+        Map<String, String> headers = new TreeMap<>(response.headers());
         assertThat(headers.remove("Date")).endsWith(" GMT");
         return headers;
     }

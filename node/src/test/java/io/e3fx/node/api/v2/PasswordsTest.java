@@ -23,7 +23,7 @@ class PasswordsTest {
     private static final Auth AUTH = Auth.of(Auth.Phase.ENABLED);
 
     /** A user with etcd's hash of the password {@code s:t}. */
-    private static final V2User ETCDS = user("$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2");
+    private static final V2User ETCD_USER = user("$2a$10$E6p4L.Mp4.wnVp7UfwgyFO0j/738ixUuie3Q9cO2Sc5qqhuoGg3L2");
 
     private final Passwords passwords = new Passwords(new V2Limits.Passwords(1, 2, 10), Bcrypt.THREADS);
 
@@ -40,13 +40,13 @@ class PasswordsTest {
         "$2a$10$E7rYfjEqjbEeXb0W1qV.weDc30CvRW/zFELK3KjnDLyIAUos48c4m, Xab, Xb",
         "$2a$10$Uss0NkXw7/VLATqzx4dieOdQTBnnupRE6VO/TYSvhkD7XL7UaVLEi, XaXXXX, X",
     })
-    void hashOfEtcdIsCheckedAsThere(String hash, String right, String wrong) {
+    void verifiesHashesCreatedByEtcd(String hash, String right, String wrong) {
         assertThat(check(user(hash), right)).isTrue();
         assertThat(check(user(hash), wrong)).isFalse();
     }
 
     @Test
-    void hashIsOfTheUsualCostWithASaltOfItsOwn() {
+    void hashesWithDefaultCostAndUniqueSalt() {
         V2PasswordHash one = passwords.hash("p").join();
         V2PasswordHash other = passwords.hash("p").join();
 
@@ -57,7 +57,7 @@ class PasswordsTest {
     }
 
     @Test
-    void bytesBehindThe72ndDoNotCount() {
+    void ignoresBytesAfterThe72nd() {
         V2User user = user(passwords.hash(LONG + "ab").join().text());
 
         assertThat(check(user, LONG + "acd")).isTrue();
@@ -65,30 +65,30 @@ class PasswordsTest {
     }
 
     @Test
-    void rightPasswordIsRememberedWrongOneIsNot() {
-        assertThat(passwords.isVerified(AUTH, ETCDS, bytes("s:t"))).isFalse();
+    void cachesOnlyCorrectPasswords() {
+        assertThat(passwords.isVerified(AUTH, ETCD_USER, bytes("s:t"))).isFalse();
 
-        check(ETCDS, "s:t");
-        check(ETCDS, "wrong");
+        check(ETCD_USER, "s:t");
+        check(ETCD_USER, "wrong");
 
-        assertThat(passwords.isVerified(AUTH, ETCDS, bytes("s:t"))).isTrue();
-        assertThat(passwords.isVerified(AUTH, ETCDS, bytes("wrong"))).isFalse();
+        assertThat(passwords.isVerified(AUTH, ETCD_USER, bytes("s:t"))).isTrue();
+        assertThat(passwords.isVerified(AUTH, ETCD_USER, bytes("wrong"))).isFalse();
     }
 
     @Test
-    void checkThatEndsAfterAChangeOfUsersIsNotRemembered() {
+    void doesNotCacheCheckThatFinishesAfterAuthChange() {
         Auth later = AUTH.with(V2Role.GUEST);
-        CompletableFuture<Boolean> check = passwords.check(AUTH, ETCDS, bytes("s:t"));
-        assertThat(passwords.isVerified(later, ETCDS, bytes("s:t"))).isFalse();
+        CompletableFuture<Boolean> check = passwords.check(AUTH, ETCD_USER, bytes("s:t"));
+        assertThat(passwords.isVerified(later, ETCD_USER, bytes("s:t"))).isFalse();
 
         assertThat(check.join()).isTrue();
-        assertThat(passwords.isVerified(later, ETCDS, bytes("s:t"))).isFalse();
+        assertThat(passwords.isVerified(later, ETCD_USER, bytes("s:t"))).isFalse();
     }
 
     @Test
-    void beyondTheLineChecksAreRefusedAtOnceAndLaterOnesAreNot() {
+    void rejectsChecksOnlyWhileQueueIsFull() {
         List<CompletableFuture<Boolean>> checks = IntStream.range(0, 4)
-                .mapToObj(i -> passwords.check(AUTH, ETCDS, bytes("wrong" + i)))
+                .mapToObj(i -> passwords.check(AUTH, ETCD_USER, bytes("wrong" + i)))
                 .toList();
 
         assertThat(checks.get(3))
@@ -98,13 +98,13 @@ class PasswordsTest {
                 .withCauseInstanceOf(RejectedExecutionException.class);
         assertThat(checks.subList(0, 3))
                 .allSatisfy(check -> assertThat(check.join()).isFalse());
-        assertThat(check(ETCDS, "s:t")).isTrue();
+        assertThat(check(ETCD_USER, "s:t")).isTrue();
     }
 
     @Test
-    void manyRequestsOfOneUserCostOneCheck() {
+    void concurrentRequestsOfOneUserShareOneCheck() {
         List<CompletableFuture<Boolean>> checks = IntStream.range(0, 50)
-                .mapToObj(_ -> passwords.check(AUTH, ETCDS, bytes("s:t")))
+                .mapToObj(_ -> passwords.check(AUTH, ETCD_USER, bytes("s:t")))
                 .toList();
 
         assertThat(checks).allSatisfy(check -> assertThat(check.join()).isTrue());

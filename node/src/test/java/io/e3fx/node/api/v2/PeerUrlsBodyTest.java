@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The expected messages were recorded from etcd 3.4.23. */
 class PeerUrlsBodyTest {
     @Test
-    void theUrlsAreReadInTheirOrder() throws Exception {
+    void preservesUrlOrder() throws Exception {
         assertRead("{\"peerURLs\":[\"http://b:1\",\" http://a:2 \"]}", "http://b:1", "http://a:2");
     }
 
     @Test
-    void namesMayBeOfAnyCaseAndTheLastOneCounts() throws Exception {
+    void fieldNamesAreCaseInsensitiveAndLastWins() throws Exception {
         assertRead("{\"x\":[{}],\"peerURLs\":[\"ftp://a\"],\"PEERurls\":[\"http://b:1\"]}", "http://b:1");
     }
 
@@ -31,13 +31,13 @@ class PeerUrlsBodyTest {
                 "{\"peerURLs\":[]}",
                 "{\"peerURLs\":[\"http://a:1\"],\"peerURLs\":[]}"
             })
-    void noUrlsAreRefused(String document) {
+    void rejectsDocumentWithoutUrls(String document) {
         assertMalformed(document, "no valid URLs given");
     }
 
     @ParameterizedTest
     @CsvSource({"5, number", "\"x\", string", "true, bool", "[1], array"})
-    void whatIsNoObjectIsRefused(String document, String kind) {
+    void rejectsNonObject(String document, String kind) {
         assertMalformed(
                 document,
                 "json: cannot unmarshal "
@@ -47,7 +47,7 @@ class PeerUrlsBodyTest {
 
     @ParameterizedTest
     @CsvSource({"5, number", "\"x\", string", "true, bool", "{\"y\":[1]}, object"})
-    void whatIsNoListIsRefused(String value, String kind) {
+    void rejectsNonArrayUrls(String value, String kind) {
         assertMalformed(
                 "{\"peerURLs\":" + value + ",\"peerURLs\":[\"http://a:1\"]}",
                 "json: cannot unmarshal " + kind + " into Go struct field .peerURLs of type []string");
@@ -55,7 +55,7 @@ class PeerUrlsBodyTest {
 
     @ParameterizedTest
     @CsvSource({"5, number", "[], array", "false, bool", "{}, object"})
-    void theFirstThatIsNoTextIsNamed(String element, String kind) {
+    void reportsFirstNonStringElement(String element, String kind) {
         assertMalformed(
                 "{\"peerURLs\":[\"x\"," + element + ",[true]]}",
                 "json: cannot unmarshal " + kind + " into Go struct field .peerURLs of type string");
@@ -72,22 +72,22 @@ class PeerUrlsBodyTest {
         "\"http://h\", 'URL address does not have the form \"host:port\": http://h'",
         "\"http://a:1/\", URL must not contain a path: http://a:1/"
     })
-    void anUrlThatIsNoneIsNamed(String element, String problem) {
+    void reportsInvalidUrl(String element, String problem) {
         assertMalformed("{\"peerURLs\":[\"http://ok:1\"," + element + "]}", problem);
     }
 
     @Test
-    void whatIsNoJsonIsSaidInGosWords() {
+    void reportsInvalidJsonLikeGo() {
         assertMalformed("{bad", "invalid character 'b' looking for beginning of object key string");
     }
 
     @Test
-    void bytesThatAreNoUtf8AreReplaced() {
+    void replacesInvalidUtf8() {
         assertMalformed("{\"peerURLs\":[\"\\ud800\"]}", "URL scheme must be http, https, unix, or unixs: \ufffd");
     }
 
     @Test
-    void numbersOfAnyLengthDoNoHarm() throws Exception {
+    void toleratesVeryLongNumbers() throws Exception {
         String number = "1".repeat(100_000);
         assertRead("{\"x\":" + number + ",\"peerURLs\":[\"http://a:1\"]}", "http://a:1");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,35 +38,35 @@ final class ReadinessWireTest {
                 "/v2/stats/self",
                 "/v2/auth/users"
             })
-    void whatWouldBeOldIsRefusedAsWithoutAQuorum(String path) throws IOException {
-        Answer answer = client.send("GET", path).answer();
-        assertThat(answer.status()).isEqualTo(500);
-        assertThat(answer.body()).contains("\"errorCode\":300").contains("request timed out");
+    void rejectsStaleReadsWithNoQuorumError(String path) throws IOException {
+        Response response = client.send("GET", path).response();
+        assertThat(response.status()).isEqualTo(500);
+        assertThat(response.body()).contains("\"errorCode\":300").contains("request timed out");
     }
 
     @Test
-    void aWriteIsNotDone() throws IOException {
-        assertThat(client.send("PUT", "/v2/keys/a?value=1").answer().status()).isEqualTo(500);
+    void rejectsWritesUntilReady() throws IOException {
+        assertThat(client.send("PUT", "/v2/keys/a?value=1").response().status()).isEqualTo(500);
         node.ready();
-        assertThat(client.send("GET", "/v2/keys/a").answer().status()).isEqualTo(404);
+        assertThat(client.send("GET", "/v2/keys/a").response().status()).isEqualTo(404);
     }
 
     @Test
-    void whoWaitsIsAnsweredWhenItHasCaughtUp() throws IOException {
+    void servesWaitingRequestOnceReady() throws IOException {
         client.send("PUT", "/v2/keys/a?value=1");
         node.ready();
-        assertThat(client.answer().status()).isEqualTo(201);
-        assertThat(client.send("GET", "/v2/keys/a").answer().body()).contains("\"value\":\"1\"");
+        assertThat(client.response().status()).isEqualTo(201);
+        assertThat(client.send("GET", "/v2/keys/a").response().body()).contains("\"value\":\"1\"");
     }
 
     @Test
-    void whatItKnowsOfItselfIsAnswered() throws IOException {
-        assertThat(client.send("GET", "/version").answer().status()).isEqualTo(200);
-        assertThat(client.send("GET", "/metrics").answer().status()).isEqualTo(200);
-        Answer health = client.send("GET", "/health").answer();
+    void servesMonitoringEndpointsBeforeReady() throws IOException {
+        assertThat(client.send("GET", "/version").response().status()).isEqualTo(200);
+        assertThat(client.send("GET", "/metrics").response().status()).isEqualTo(200);
+        Response health = client.send("GET", "/health").response();
         assertThat(health.status()).isEqualTo(503);
         assertThat(health.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"NOT READY\"}\n");
         node.ready();
-        assertThat(client.send("GET", "/health").answer().status()).isEqualTo(200);
+        assertThat(client.send("GET", "/health").response().status()).isEqualTo(200);
     }
 }

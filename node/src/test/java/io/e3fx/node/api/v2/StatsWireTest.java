@@ -3,7 +3,7 @@ package io.e3fx.node.api.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -27,10 +27,10 @@ final class StatsWireTest extends WireTest {
     }
 
     @Test
-    void theStoreStatisticsBeginAsThoseOfAFreshEtcd() throws IOException {
-        Answer answer = get("/v2/stats/store");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.body())
+    void initialStoreStatsMatchFreshEtcd() throws IOException {
+        Response response = get("/v2/stats/store");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.body())
                 .isEqualTo("{\"getsSuccess\":0,\"getsFail\":0,\"setsSuccess\":2,\"setsFail\":0,"
                         + "\"deleteSuccess\":0,\"deleteFail\":0,\"updateSuccess\":0,\"updateFail\":0,"
                         + "\"createSuccess\":1,\"createFail\":0,"
@@ -40,7 +40,7 @@ final class StatsWireTest extends WireTest {
     }
 
     @Test
-    void readsAreCountedOneForEachRequest() throws IOException {
+    void countsOneReadPerRequest() throws IOException {
         get("/v2/keys/");
         get("/v2/keys/?recursive=true&sorted=true");
         get("/v2/keys/?quorum=true");
@@ -54,11 +54,11 @@ final class StatsWireTest extends WireTest {
     }
 
     @Test
-    void writesAreCountedButNotThoseThatAreMalformed() throws IOException {
-        client.send("PUT", "/v2/keys/a?value=1").answer();
-        client.send("PUT", "/v2/keys/a?prevExist=false&value=1").answer();
-        client.send("PUT", "/v2/keys/a?ttl=x&value=1").answer();
-        client.send("DELETE", "/v2/keys/a").answer();
+    void countsOnlyWellFormedWrites() throws IOException {
+        client.send("PUT", "/v2/keys/a?value=1").response();
+        client.send("PUT", "/v2/keys/a?prevExist=false&value=1").response();
+        client.send("PUT", "/v2/keys/a?ttl=x&value=1").response();
+        client.send("DELETE", "/v2/keys/a").response();
         assertThat(store())
                 .containsEntry("setsSuccess", 3L)
                 .containsEntry("setsFail", 0L)
@@ -67,7 +67,7 @@ final class StatsWireTest extends WireTest {
     }
 
     @Test
-    void watchersAreThoseThatWaitNow() throws IOException {
+    void countsActiveWatchers() throws IOException {
         try (RawClient watcher = new RawClient(node.port())) {
             watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
             assertThat(store()).containsEntry("watchers", 1L).containsEntry("getsSuccess", 0L);
@@ -75,28 +75,28 @@ final class StatsWireTest extends WireTest {
     }
 
     @Test
-    void aLeaderOnItsOwnHasNoFollowers() throws IOException {
-        Answer answer = get("/v2/stats/leader");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-        assertThat(answer.body()).isEqualTo("{\"leader\":\"8e9e05c52164694d\",\"followers\":{}}");
+    void singleMemberLeaderHasNoFollowers() throws IOException {
+        Response response = get("/v2/stats/leader");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
+        assertThat(response.body()).isEqualTo("{\"leader\":\"8e9e05c52164694d\",\"followers\":{}}");
     }
 
     @Test
-    void aLeaderTellsOfEachFollowerInTheOrderOfTheirIds() throws IOException {
-        Membership three = Membership.founding(
+    void leaderReportsFollowersInIdOrder() throws IOException {
+        Membership three = Membership.initial(
                 Map.of(
                         "default", List.of(new MemberUrl("http://localhost:2380")),
                         "b", List.of(new MemberUrl("http://b:2380")),
                         "c", List.of(new MemberUrl("http://c:2380"))),
                 "etcd-cluster");
-        node.consensus().replaceWith(State.founding(three));
+        node.consensus().replaceWith(State.initial(three));
         List<String> followers = three.members().stream()
                 .map(member -> member.id().text())
                 .filter(id -> !id.equals("8e9e05c52164694d"))
                 .sorted()
                 .toList();
-        node.stats().followers().answered(followers.getFirst(), Duration.ofMillis(2));
-        node.stats().followers().answered(followers.getFirst(), Duration.ofMillis(4));
+        node.stats().followers().succeeded(followers.getFirst(), Duration.ofMillis(2));
+        node.stats().followers().succeeded(followers.getFirst(), Duration.ofMillis(4));
         node.stats().followers().failed(followers.getLast());
 
         assertThat(get("/v2/stats/leader").body())
@@ -111,11 +111,11 @@ final class StatsWireTest extends WireTest {
     }
 
     @Test
-    void whoDoesNotLeadRefusesToTellOfFollowers() throws IOException {
+    void nonLeaderRejectsLeaderStatsRequest() throws IOException {
         node.consensus().loseLeader();
-        Answer answer = get("/v2/stats/leader");
-        assertThat(answer.status()).isEqualTo(403);
-        assertThat(answer.body()).isEqualTo("{\"message\":\"not current leader\"}");
+        Response response = get("/v2/stats/leader");
+        assertThat(response.status()).isEqualTo(403);
+        assertThat(response.body()).isEqualTo("{\"message\":\"not current leader\"}");
     }
 
     private Map<String, Long> store() throws IOException {
@@ -128,7 +128,7 @@ final class StatsWireTest extends WireTest {
         return counts;
     }
 
-    private Answer get(String path) throws IOException {
-        return client.send("GET", path).answer();
+    private Response get(String path) throws IOException {
+        return client.send("GET", path).response();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class V2WatchWireTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private InMemoryNode node;
     private RawClient writer;
@@ -37,8 +37,8 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void theHeadersComeBeforeAnyEventAndTheAnswerEndsAfterOne() throws IOException {
-        Answer head = watcher.send("GET", "/v2/keys/a?wait=true").head();
+    void sendsHeadersImmediatelyAndEndsAfterOneEvent() throws IOException {
+        Response head = watcher.send("GET", "/v2/keys/a?wait=true").head();
         assertThat(head.status()).isEqualTo(200);
         assertThat(head.header("X-Etcd-Index")).isEqualTo("3");
         assertThat(head.header("X-Raft-Term")).isEqualTo("1");
@@ -51,12 +51,12 @@ final class V2WatchWireTest {
                         {"action":"set","node":{"key":"/a","value":"1","modifiedIndex":4,"createdIndex":4}}
                         """);
         assertThat(watcher.chunk()).isEmpty();
-        assertThat(watcher.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(watcher.send("GET", "/version").response().status()).isEqualTo(200);
         assertThat(node.hub().watchers()).isZero();
     }
 
     @Test
-    void aStreamGoesOnWithOneLineForEachEvent() throws IOException {
+    void streamsOneLinePerEvent() throws IOException {
         watcher.send("GET", "/v2/keys?wait=true&recursive=true&stream=true").head();
 
         for (int i = 0; i < 50; i++) {
@@ -66,18 +66,18 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void theHistoryAnswersAtOnce() throws IOException {
+    void returnsPastEventImmediately() throws IOException {
         set("a", "1");
         set("a", "2");
 
-        Answer answer = watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=4").answer();
+        Response response = watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=4").response();
 
-        assertThat(answer.body()).contains("\"value\":\"1\"").doesNotContain("\"value\":\"2\"");
-        assertThat(answer.header("X-Etcd-Index")).isEqualTo("5");
+        assertThat(response.body()).contains("\"value\":\"1\"").doesNotContain("\"value\":\"2\"");
+        assertThat(response.header("X-Etcd-Index")).isEqualTo("5");
     }
 
     @Test
-    void aStreamThatFindsItsEventInTheHistorySendsNoMore() throws IOException {
+    void streamSendsNothingAfterEventFromHistory() throws IOException {
         set("a", "1");
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true&waitIndex=4").head();
         assertThat(watcher.chunk()).contains("\"modifiedIndex\":4");
@@ -89,21 +89,21 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void anIndexThatIsGoneIsError401() throws IOException {
+    void clearedIndexIsError401() throws IOException {
         for (int i = 0; i < 1001; i++) {
             set("a", "1");
         }
-        Answer answer = watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=1").answer();
+        Response response = watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=1").response();
 
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.header("X-Etcd-Index")).isEqualTo("1004");
-        assertThat(answer.body()).isEqualTo("""
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.header("X-Etcd-Index")).isEqualTo("1004");
+        assertThat(response.body()).isEqualTo("""
                         {"errorCode":401,"message":"The event in requested index is outdated and cleared","cause":"the requested history has been cleared [5/1]","index":1004}
                         """);
     }
 
     @Test
-    void aClientThatGoesTakesItsWatchAlong() throws IOException {
+    void disconnectCancelsWatch() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true").head();
         assertThat(node.hub().watchers()).isOne();
 
@@ -113,7 +113,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void aClientOfAStreamFromThePastMayGoToo() throws IOException {
+    void toleratesDisconnectOfStreamServedFromHistory() throws IOException {
         set("a", "1");
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true&waitIndex=4").head();
         watcher.chunk();
@@ -121,11 +121,11 @@ final class V2WatchWireTest {
 
         set("a", "2");
 
-        assertThat(writer.send("GET", "/v2/keys/a").answer().status()).isEqualTo(200);
+        assertThat(writer.send("GET", "/v2/keys/a").response().status()).isEqualTo(200);
     }
 
     @Test
-    void whatIsSentWhileAWatchWaitsIsAnsweredAfterIt() throws IOException {
+    void servesPipelinedRequestAfterWatch() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true").head();
         watcher.send("GET", "/v2/keys/none").send("GET", "/version");
 
@@ -133,12 +133,12 @@ final class V2WatchWireTest {
 
         assertThat(watcher.chunk()).contains("\"action\":\"set\"");
         assertThat(watcher.chunk()).isEmpty();
-        assertThat(watcher.answer().status()).isEqualTo(404);
-        assertThat(watcher.answer().body()).contains("etcdserver");
+        assertThat(watcher.response().status()).isEqualTo(404);
+        assertThat(watcher.response().body()).contains("etcdserver");
     }
 
     @Test
-    void aClientThatGoesAfterItHasSentMoreTakesItsWatchAlong() throws IOException {
+    void disconnectAfterPipeliningCancelsWatch() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true").head();
         watcher.send("GET", "/v2/keys/none");
         assertThat(watcher.isSilent()).isTrue();
@@ -151,7 +151,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void aWatchMayComeWithABodyThatNobodyWants() throws IOException {
+    void ignoresBodyOfWatchRequest() throws IOException {
         String body = "x".repeat(100_000);
         watcher.sendForm("GET", "/v2/keys/a?wait=true", body).head();
         assertThat(node.hub().watchers()).isOne();
@@ -160,11 +160,11 @@ final class V2WatchWireTest {
 
         assertThat(watcher.chunk()).contains("\"action\":\"set\"");
         assertThat(watcher.chunk()).isEmpty();
-        assertThat(watcher.send("GET", "/version").answer().status()).isEqualTo(200);
+        assertThat(watcher.send("GET", "/version").response().status()).isEqualTo(200);
     }
 
     @Test
-    void aClientThatGoesInTheMiddleOfItsBodyTakesItsWatchAlong() throws IOException {
+    void disconnectMidBodyCancelsWatch() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true", "Content-Length: 100000").sendRaw("x");
         await(() -> node.hub().watchers() == 1);
 
@@ -174,7 +174,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void aClientThatSendsNoMoreBeforeItsWatchBeginsGetsTheHeaders() throws IOException {
+    void halfClosedClientStillGetsHeaders() throws IOException {
         for (int i = 0; i < 100; i++) {
             Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port());
             try (RawClient client = new RawClient(socket)) {
@@ -188,7 +188,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void aClientThatSendsTooMuchWhileItsWatchWaitsIsCutOff() throws IOException {
+    void disconnectsClientThatPipelinesTooMuch() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true").head();
         watcher.send("GET", "/version", "X: " + "x".repeat(3 << 10));
         assertThat(watcher.isSilent()).isTrue();
@@ -201,7 +201,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void oneConnectionCanWatchAgainAndAgain() throws IOException {
+    void reusesConnectionForRepeatedWatches() throws IOException {
         for (int i = 0; i < 100; i++) {
             watcher.send("GET", "/v2/keys/a?wait=true").head();
             set("a", "" + i);
@@ -212,7 +212,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void aReplacedStateEndsTheAnswerWithoutAnEvent() throws IOException {
+    void stateReplacementEndsResponseWithoutEvent() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
 
         node.consensus().replaceWith(node.consensus().applied().state());
@@ -221,7 +221,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void aClientThatDoesNotReadIsCutOffWhileOthersGoOn() throws IOException {
+    void dropsStalledClientWithoutAffectingOthers() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
         String value = "x".repeat(1 << 20);
 
@@ -240,7 +240,7 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void manyWatchersOfManyKeysAreEachToldOfTheirOwn() throws IOException {
+    void eachOfManyWatchersReceivesItsOwnEvent() throws IOException {
         int count = 200;
         RawClient[] clients = new RawClient[count];
         for (int i = 0; i < count; i++) {
@@ -259,11 +259,11 @@ final class V2WatchWireTest {
 
     private void set(String key, String value) throws IOException {
         writer.sendForm("PUT", "/v2/keys/" + key + "?noValueOnSuccess=true", "value=" + value);
-        assertThat(writer.answer().status()).isBetween(200, 201);
+        assertThat(writer.response().status()).isBetween(200, 201);
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             LockSupport.parkNanos(1_000_000);

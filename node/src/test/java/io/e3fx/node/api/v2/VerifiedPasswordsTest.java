@@ -17,44 +17,44 @@ class VerifiedPasswordsTest {
     private final VerifiedPasswords verified = new VerifiedPasswords(2, new SecureRandom());
 
     @Test
-    void whatWasAddedIsKnownForThatUserAndPasswordAlone() {
+    void matchesOnlySameUserAndPassword() {
         add(AUTH, user("a", 1), "p");
 
-        assertThat(knows(AUTH, user("a", 1), "p")).isTrue();
-        assertThat(knows(AUTH, user("a", 1), "q")).isFalse();
-        assertThat(knows(AUTH, user("b", 1), "p")).isFalse();
+        assertThat(isCached(AUTH, user("a", 1), "p")).isTrue();
+        assertThat(isCached(AUTH, user("a", 1), "q")).isFalse();
+        assertThat(isCached(AUTH, user("b", 1), "p")).isFalse();
     }
 
     @Test
-    void newHashOfTheUserMakesTheOldPasswordUnknown() {
+    void newHashInvalidatesOldPassword() {
         add(AUTH, user("a", 1), "p");
 
-        assertThat(knows(AUTH, user("a", 2), "p")).isFalse();
+        assertThat(isCached(AUTH, user("a", 2), "p")).isFalse();
     }
 
     @Test
-    void anyChangeOfUsersAndRolesForgetsAll() {
+    void anyAuthChangeClearsCache() {
         add(AUTH, user("a", 1), "p");
         Auth changed = AUTH.with(V2Role.GUEST);
 
-        assertThat(knows(changed, user("a", 1), "p")).isFalse();
-        assertThat(knows(AUTH, user("a", 1), "p")).as("not even by going back").isFalse();
+        assertThat(isCached(changed, user("a", 1), "p")).isFalse();
+        assertThat(isCached(AUTH, user("a", 1), "p")).as("not even by going back").isFalse();
     }
 
     @Test
-    void beyondTheBoundTheOneGoesThatWasUsedLeastRecently() {
+    void evictsLeastRecentlyUsedEntry() {
         add(AUTH, user("a", 1), "p");
         add(AUTH, user("b", 1), "p");
-        knows(AUTH, user("a", 1), "p");
+        isCached(AUTH, user("a", 1), "p");
         add(AUTH, user("c", 1), "p");
 
-        assertThat(knows(AUTH, user("a", 1), "p")).isTrue();
-        assertThat(knows(AUTH, user("b", 1), "p")).isFalse();
-        assertThat(knows(AUTH, user("c", 1), "p")).isTrue();
+        assertThat(isCached(AUTH, user("a", 1), "p")).isTrue();
+        assertThat(isCached(AUTH, user("b", 1), "p")).isFalse();
+        assertThat(isCached(AUTH, user("c", 1), "p")).isTrue();
     }
 
     @Test
-    void eachProcessHasAKeyOfItsOwn() {
+    void eachProcessUsesDifferentKey() {
         VerifiedPasswords other = new VerifiedPasswords(2, new SecureRandom());
         V2User user = user("a", 1);
 
@@ -67,7 +67,7 @@ class VerifiedPasswordsTest {
         verified.add(auth, user, tag);
     }
 
-    private boolean knows(Auth auth, V2User user, String password) {
+    private boolean isCached(Auth auth, V2User user, String password) {
         return verified.contains(auth, user, verified.tag(user.password(), bytes(password)));
     }
 

@@ -35,47 +35,47 @@ final class WatchHubTest {
     private static final WatchLimits LIMITS = new WatchLimits(3, 6, 5);
 
     private final State start =
-            State.founding(Membership.founding(Map.of("m", List.of(new MemberUrl("http://m:1"))), "token"));
+            State.initial(Membership.initial(Map.of("m", List.of(new MemberUrl("http://m:1"))), "token"));
     private final WatchHub hub = new WatchHub(LIMITS, start.v2().store());
     private final AtomicInteger wakeUps = new AtomicInteger();
     private State state = start;
 
     @Test
-    void aWatcherOfAKeyIsToldOfItsNextChangeOnceAndThenNoMore() {
+    void oneShotWatcherReceivesOnlyNextChange() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.ONCE);
         assertThat(watcher.next()).isEqualTo(new Next.Nothing());
 
         set("/a", "1");
         set("/a", "2");
 
-        assertThat(told(watcher)).containsExactly("set /a 2");
+        assertThat(received(watcher)).containsExactly("set /a 2");
         assertThat(watcher.next()).isEqualTo(new Next.Ended());
         assertThat(wakeUps).hasValue(1);
         assertThat(hub.watchers()).isZero();
     }
 
     @Test
-    void aStreamIsToldOfEveryChangeInOrder() {
+    void streamReceivesEveryChangeInOrder() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
 
         set("/a", "1");
         set("/b", "1");
         set("/a", "2");
 
-        assertThat(told(watcher)).containsExactly("set /a 2", "set /a 4");
+        assertThat(received(watcher)).containsExactly("set /a 2", "set /a 4");
         assertThat(watcher.next()).isEqualTo(new Next.Nothing());
         assertThat(hub.watchers()).isOne();
     }
 
     @Test
-    void aRecursiveWatcherSeesWhatIsBelowButNotWhatOnlyBeginsAlike() {
+    void recursiveWatcherSeesDescendantsButNotSiblingsWithSamePrefix() {
         V2Watcher watcher = waiting("/foo", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         set("/foobar", "1");
         set("/foo/bar/baz", "1");
         set("/foo/x", "1");
 
-        assertThat(told(watcher)).containsExactly("set /foo/bar/baz 3", "set /foo/x 4");
+        assertThat(received(watcher)).containsExactly("set /foo/bar/baz 3", "set /foo/x 4");
     }
 
     @Test
@@ -84,7 +84,7 @@ final class WatchHubTest {
 
         set("/d/x", "1");
 
-        assertThat(told(watcher)).isEmpty();
+        assertThat(received(watcher)).isEmpty();
     }
 
     @Test
@@ -95,24 +95,24 @@ final class WatchHubTest {
         set("/_a/b", "1");
         set("/a/_b", "1");
 
-        assertThat(told(watcher)).containsExactly("set /a/b 2");
+        assertThat(received(watcher)).containsExactly("set /a/b 2");
     }
 
     @Test
-    void hiddenNamesAreSeenFromThemselvesAndFromBelow() {
+    void hiddenKeysAreVisibleToWatchersAtOrBelowThem() {
         V2Watcher at = waiting("/d/_h", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
         V2Watcher below = waiting("/d/_h/x", WatchScope.Depth.NODE, 0, Span.STREAM);
         V2Watcher above = waiting("/d", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         set("/d/_h/x", "1");
 
-        assertThat(told(at)).containsExactly("set /d/_h/x 2");
-        assertThat(told(below)).containsExactly("set /d/_h/x 2");
-        assertThat(told(above)).isEmpty();
+        assertThat(received(at)).containsExactly("set /d/_h/x 2");
+        assertThat(received(below)).containsExactly("set /d/_h/x 2");
+        assertThat(received(above)).isEmpty();
     }
 
     @Test
-    void removingADirectoryTellsThoseBelowWhoseKeyWasThere() {
+    void removingDirectoryNotifiesWatchersOfExistingDescendants() {
         set("/d/s/x", "1");
         V2Watcher there = waiting("/d/s/x", WatchScope.Depth.NODE, 0, Span.ONCE);
         V2Watcher between = waiting("/d/s", WatchScope.Depth.RECURSIVE, 0, Span.ONCE);
@@ -121,38 +121,38 @@ final class WatchHubTest {
 
         delete("/d", Deletion.RECURSIVE);
 
-        assertThat(told(there)).containsExactly("delete /d 3");
-        assertThat(told(between)).containsExactly("delete /d 3");
-        assertThat(told(above)).containsExactly("delete /d 3");
-        assertThat(told(neverThere)).isEmpty();
+        assertThat(received(there)).containsExactly("delete /d 3");
+        assertThat(received(between)).containsExactly("delete /d 3");
+        assertThat(received(above)).containsExactly("delete /d 3");
+        assertThat(received(neverThere)).isEmpty();
     }
 
     @Test
-    void aStreamOfARemovedKeyIsToldTwice() {
+    void notifiesStreamOfRemovedKeyTwice() {
         set("/a", "1");
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
         V2Watcher above = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         delete("/a", Deletion.FILE);
 
-        assertThat(told(watcher)).containsExactly("delete /a 3", "delete /a 3");
-        assertThat(told(above)).containsExactly("delete /a 3");
+        assertThat(received(watcher)).containsExactly("delete /a 3", "delete /a 3");
+        assertThat(received(above)).containsExactly("delete /a 3");
     }
 
     @Test
-    void refreshesAreNotTold() {
+    void refreshesDoNotNotify() {
         set("/a", "1");
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
 
-        apply(new Command.OfKey(
+        apply(new Command.V2Write(
                 new KeyCommand.Update(KeyPath.of("/a"), new Content.Same(), Expiry.after(9, NOW)), NOW));
 
-        assertThat(told(watcher)).isEmpty();
+        assertThat(received(watcher)).isEmpty();
         assertThat(wakeUps).hasValue(0);
     }
 
     @Test
-    void theHistoryAnswersAtOnceWithTheFirstEventThatFits() {
+    void returnsFirstMatchingEventFromHistory() {
         set("/a", "1");
         set("/b", "1");
         set("/a", "2");
@@ -167,29 +167,29 @@ final class WatchHubTest {
     }
 
     @Test
-    void anIndexInThePastWithNothingToFindWaits() {
+    void waitsIfHistoryHasNoMatch() {
         set("/b", "1");
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 2, Span.ONCE);
 
         set("/a", "1");
 
-        assertThat(told(watcher)).containsExactly("set /a 3");
+        assertThat(received(watcher)).containsExactly("set /a 3");
     }
 
     @Test
-    void eventsBeforeAnIndexInTheFutureArePassedOver() {
+    void skipsEventsBeforeFutureIndex() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 3, Span.ONCE);
         V2Watcher never = waiting("/a", WatchScope.Depth.NODE, -1, Span.ONCE); // 2^64-1
 
         set("/a", "1");
         set("/a", "2");
 
-        assertThat(told(watcher)).containsExactly("set /a 3");
-        assertThat(told(never)).isEmpty();
+        assertThat(received(watcher)).containsExactly("set /a 3");
+        assertThat(received(never)).isEmpty();
     }
 
     @Test
-    void anIndexThatTheHistoryHasLostIsRefusedWith401() {
+    void rejectsClearedIndexWithError401() {
         for (int i = 0; i < 1000; i++) {
             set("/a", "1");
         }
@@ -203,7 +203,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void anIndexThatLargeEventsHavePushedOutIsRefusedWithTheTrueOldest() {
+    void reportsOldestIndexAfterLargeEventsEvictHistory() {
         String large = "v".repeat(900_000);
         for (int i = 0; i < 5; i++) {
             set("/a", large);
@@ -217,7 +217,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void aWatcherThatIsTooSlowGetsWhatWasQueuedAndIsCutOff() {
+    void slowWatcherGetsQueuedEventsAndIsCancelled() {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
 
         for (int i = 0; i < 3; i++) {
@@ -227,33 +227,33 @@ final class WatchHubTest {
         set("/a", "1");
 
         assertThat(hub.watchers()).isZero();
-        assertThat(told(watcher)).containsExactly("set /a 2", "set /a 3", "set /a 4");
+        assertThat(received(watcher)).containsExactly("set /a 2", "set /a 3", "set /a 4");
         assertThat(watcher.next()).isEqualTo(new Next.Ended());
     }
 
     @Test
-    void oneEntryWithMoreChangesThanMayWaitCutsNobodyOffWhoHadReadAllBefore() {
+    void burstInOneEntryDoesNotCancelCaughtUpWatcher() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         setAtOnce(LIMITS.burstEvents());
 
         assertThat(hub.watchers()).isOne();
-        assertThat(told(watcher)).hasSize(LIMITS.burstEvents());
+        assertThat(received(watcher)).hasSize(LIMITS.burstEvents());
         assertThat(watcher.next()).isEqualTo(new Next.Nothing());
     }
 
     @Test
-    void aBurstHasABoundToo() {
+    void enforcesBurstLimit() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         setAtOnce(LIMITS.burstEvents() + 1);
 
-        assertThat(told(watcher)).hasSize(LIMITS.burstEvents());
+        assertThat(received(watcher)).hasSize(LIMITS.burstEvents());
         assertThat(watcher.next()).isEqualTo(new Next.Ended());
     }
 
     @Test
-    void oneMoreWatcherThanMayWaitIsRefused() {
+    void enforcesWatcherLimit() {
         for (int i = 0; i < LIMITS.watchers(); i++) {
             waiting("/a" + i, WatchScope.Depth.NODE, 0, Span.ONCE);
         }
@@ -275,7 +275,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void aClosedWatchIsGoneAndMayBeClosedAgain() {
+    void closeUnregistersAndIsIdempotent() {
         V2Watcher watcher = waiting("/a/b", WatchScope.Depth.NODE, 0, Span.STREAM);
         V2Watcher other = waiting("/a/b", WatchScope.Depth.NODE, 0, Span.STREAM);
         set("/a/b", "1");
@@ -285,22 +285,22 @@ final class WatchHubTest {
         set("/a/b", "2");
 
         assertThat(watcher.next()).isEqualTo(new Next.Ended());
-        assertThat(told(other)).containsExactly("set /a/b 2", "set /a/b 3");
+        assertThat(received(other)).containsExactly("set /a/b 2", "set /a/b 3");
         assertThat(hub.watchers()).isOne();
     }
 
     @Test
-    void nothingIsLostBetweenHistoryAndLineWhileOthersWrite() throws InterruptedException {
+    void missesNoEventWhenRegisteringDuringWrites() throws InterruptedException {
         int writes = 300;
-        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         Thread writer = new Thread(() -> {
             for (int i = 0; i < writes; i++) {
                 set("/a", "1");
-                begun.countDown();
+                started.countDown();
             }
         });
         writer.start();
-        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(10, TimeUnit.SECONDS)).isTrue();
 
         // Request each event by its index: some come from the history, others from a registered watcher.
         for (long waitIndex = 2; waitIndex < 2 + writes; waitIndex++) {
@@ -318,7 +318,7 @@ final class WatchHubTest {
         }
         assertThat(woken.await(10, TimeUnit.SECONDS)).isTrue();
         Next next = ((WatchRegistration.Waiting) registration).watcher().next();
-        return describe(((Next.Told) next).event());
+        return describe(((Next.Event) next).event());
     }
 
     private WatchRegistration register(String key, WatchScope.Depth depth, long waitIndex, Span span) {
@@ -331,7 +331,7 @@ final class WatchHubTest {
 
     private void set(String key, String value) {
         Content content = new Content.Value(Bytes.of(value));
-        apply(new Command.OfKey(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), NOW));
+        apply(new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), NOW));
     }
 
     /** Sets several keys in one log entry. */
@@ -340,7 +340,7 @@ final class WatchHubTest {
         for (int i = 0; i < keys; i++) {
             Content content = new Content.Value(Bytes.of("x"));
             State.Transition<?> transition = state.apply(
-                    new Command.OfKey(new KeyCommand.Set(KeyPath.of("/k" + i), content, Expiry.NEVER), NOW));
+                    new Command.V2Write(new KeyCommand.Set(KeyPath.of("/k" + i), content, Expiry.NEVER), NOW));
             state = transition.next();
             changes.addAll(transition.applied());
         }
@@ -348,7 +348,7 @@ final class WatchHubTest {
     }
 
     private void delete(String key, Deletion deletion) {
-        apply(new Command.OfKey(new KeyCommand.Delete(KeyPath.of(key), deletion), NOW));
+        apply(new Command.V2Write(new KeyCommand.Delete(KeyPath.of(key), deletion), NOW));
     }
 
     private void apply(Command<?> command) {
@@ -357,12 +357,12 @@ final class WatchHubTest {
         hub.changed(new Applied(state, 1, 1), new StateListener.Changes(transition.applied(), List.of(), List.of()));
     }
 
-    private static List<String> told(V2Watcher watcher) {
-        List<String> told = new ArrayList<>();
-        while (watcher.next() instanceof Next.Told(V2Event event)) {
-            told.add(describe(event));
+    private static List<String> received(V2Watcher watcher) {
+        List<String> received = new ArrayList<>();
+        while (watcher.next() instanceof Next.Event(V2Event event)) {
+            received.add(describe(event));
         }
-        return told;
+        return received;
     }
 
     private static String describe(V2Event event) {

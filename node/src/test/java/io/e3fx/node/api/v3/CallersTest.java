@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 class CallersTest {
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
     private static final V3PasswordHash PASSWORD = new V3PasswordHash("$2a$10$" + "0".repeat(53));
-    private static final Caller NOBODY = new Caller.Nobody();
+    private static final Caller NOBODY = new Caller.Anonymous();
 
     private final AuthTokens tokens = new AuthTokens();
     private Instant now = START;
     private final Callers callers = new Callers(tokens, () -> now, AuthSettings.DEFAULT);
     private AuthStore auth = AuthStore.EMPTY;
 
-    private record Known(Optional<String> token, Optional<String> certifiedUser) implements Call {
+    private record FakeCall(Optional<String> token, Optional<String> certifiedUser) implements Call {
         @Override
         public Optional<String> metadata(String name) {
             return name.equals("token") ? token : Optional.empty();
@@ -55,13 +55,13 @@ class CallersTest {
     }
 
     private Optional<Caller> token(String text) {
-        return callers.caller(new Known(Optional.of(text), Optional.of("cert")), auth);
+        return callers.caller(new FakeCall(Optional.of(text), Optional.of("cert")), auth);
     }
 
     @Test
     void tokenExpiresAfterTheConfiguredTtl() {
         Callers brief = new Callers(tokens, () -> now, new AuthSettings(Duration.ofSeconds(10), 10, Optional.empty()));
-        Known call = new Known(Optional.of("t.7"), Optional.empty());
+        FakeCall call = new FakeCall(Optional.of("t.7"), Optional.empty());
 
         now = now.plusSeconds(9);
         assertThat(brief.caller(call, auth)).isPresent();
@@ -82,7 +82,7 @@ class CallersTest {
     }
 
     @Test
-    void tokenEndsWithTheUserOrThePasswordAndWhenAuthenticationIsSwitchedOff() {
+    void userDeletionPasswordChangeAndAuthDisableInvalidateToken() {
         apply(new V3AuthChange.AddUser("u", Optional.of(PASSWORD)));
         Login login = new Login(new V3AuthChange.Login("u", PASSWORD, "u"), START);
         tokens.add(List.of(login), 8);
@@ -95,29 +95,29 @@ class CallersTest {
     }
 
     @Test
-    void certificateCountsWithoutATokenOnly() {
-        assertThat(callers.caller(new Known(Optional.empty(), Optional.of("cert")), auth))
+    void usesCertificateOnlyWithoutToken() {
+        assertThat(callers.caller(new FakeCall(Optional.empty(), Optional.of("cert")), auth))
                 .contains(new Caller.User("cert", auth.revision()));
-        assertThat(callers.caller(new Known(Optional.empty(), Optional.empty()), auth))
+        assertThat(callers.caller(new FakeCall(Optional.empty(), Optional.empty()), auth))
                 .contains(NOBODY);
         assertThat(token("")).isEmpty();
     }
 
     @Test
-    void nobodyIsAskedWhileAuthenticationIsOff() {
+    void callersAreAnonymousWhileAuthIsDisabled() {
         apply(new V3AuthChange.Disable());
 
         assertThat(token("nonsense")).contains(NOBODY);
     }
 
     @Test
-    void tokenOfALaterEntryOfTheLogIsAhead() {
+    void detectsTokenFromUnappliedLogEntry() {
         assertThat(List.of("t.8", "x.9223372036854775807")).allMatch(this::isAhead);
         assertThat(List.of("t.7", "", "t", ".", "t.", "t.x", "t.9223372036854775808"))
                 .noneMatch(this::isAhead);
     }
 
     private boolean isAhead(String text) {
-        return callers.isAhead(new Known(Optional.of(text), Optional.empty()), auth);
+        return callers.isAhead(new FakeCall(Optional.of(text), Optional.empty()), auth);
     }
 }

@@ -53,13 +53,13 @@ class ClusterServiceTest {
 
         assertThat(list(MemberListRequest.getDefaultInstance()).getMembersList())
                 .containsExactly(self);
-        assertThat(methods.refusal(SERVICE + "MemberList", LINEARIZABLE))
+        assertThat(methods.rejection(SERVICE + "MemberList", LINEARIZABLE))
                 .isEqualTo(new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out"));
     }
 
     @Test
-    void memberIsAddedMovedAndRemoved() {
-        MemberAddResponse added = methods.answer(ADD, add("http://h:1"), MemberAddResponse.class);
+    void addsUpdatesAndRemovesMember() {
+        MemberAddResponse added = methods.response(ADD, add("http://h:1"), MemberAddResponse.class);
         Member member = added.getMember();
         assertThat(member.getPeerURLsList()).containsExactly("http://h:1");
         assertThat(added.getMembersList()).containsExactlyInAnyOrder(self, member);
@@ -68,26 +68,26 @@ class ClusterServiceTest {
                 .setID(member.getID())
                 .addPeerURLs("http://h:2")
                 .build();
-        assertThat(methods.answer(UPDATE, update, MemberUpdateResponse.class).getMembersList())
+        assertThat(methods.response(UPDATE, update, MemberUpdateResponse.class).getMembersList())
                 .contains(member.toBuilder().setPeerURLs(0, "http://h:2").build());
 
         assertThat(remove(member.getID())).containsExactly(self);
-        assertThat(methods.refusal(REMOVE, removal(member.getID()))).isEqualTo(NOT_FOUND);
+        assertThat(methods.rejection(REMOVE, removal(member.getID()))).isEqualTo(NOT_FOUND);
     }
 
     @Test
-    void peerUrlOfAnotherMemberIsTaken() {
-        assertThat(methods.refusal(ADD, add("http://127.0.0.1:2380")))
+    void rejectsDuplicatePeerUrl() {
+        assertThat(methods.rejection(ADD, add("http://127.0.0.1:2380")))
                 .isEqualTo(new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: Peer URLs already exists"));
     }
 
     @Test
-    void badUrlsAreRefused() {
+    void rejectsInvalidUrls() {
         CallStatus bad = new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
 
-        assertThat(methods.refusal(ADD, MemberAddRequest.getDefaultInstance())).isEqualTo(bad);
-        assertThat(methods.refusal(ADD, add("ftp://h:1"))).isEqualTo(bad);
-        assertThat(methods.refusal(UPDATE, MemberUpdateRequest.getDefaultInstance()))
+        assertThat(methods.rejection(ADD, MemberAddRequest.getDefaultInstance())).isEqualTo(bad);
+        assertThat(methods.rejection(ADD, add("ftp://h:1"))).isEqualTo(bad);
+        assertThat(methods.rejection(UPDATE, MemberUpdateRequest.getDefaultInstance()))
                 .isEqualTo(bad);
     }
 
@@ -95,35 +95,35 @@ class ClusterServiceTest {
     void aLearnerIsMarkedUntilItIsPromoted() {
         MemberAddRequest learner =
                 add("http://h:1").toBuilder().setIsLearner(true).build();
-        Member added = methods.answer(ADD, learner, MemberAddResponse.class).getMember();
+        Member added = methods.response(ADD, learner, MemberAddResponse.class).getMember();
         assertThat(added.getIsLearner()).isTrue();
         assertThat(list(LINEARIZABLE).getMembersList()).containsExactlyInAnyOrder(self, added);
-        assertThat(methods.refusal(ADD, learner))
+        assertThat(methods.rejection(ADD, learner))
                 .isEqualTo(new CallStatus(
                         StatusCode.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster"));
-        assertThat(methods.answer(PROMOTE, promotion(added.getID()), MemberPromoteResponse.class)
+        assertThat(methods.response(PROMOTE, promotion(added.getID()), MemberPromoteResponse.class)
                         .getMembersList())
                 .contains(added.toBuilder().setIsLearner(false).build());
     }
 
     @Test
     void unknownMembersCanBeNeitherPromotedNorRemoved() {
-        assertThat(methods.refusal(REMOVE, removal(123))).isEqualTo(NOT_FOUND);
-        assertThat(methods.refusal(PROMOTE, promotion(123))).isEqualTo(NOT_FOUND);
-        assertThat(methods.refusal(PROMOTE, promotion(self.getID())).message())
+        assertThat(methods.rejection(REMOVE, removal(123))).isEqualTo(NOT_FOUND);
+        assertThat(methods.rejection(PROMOTE, promotion(123))).isEqualTo(NOT_FOUND);
+        assertThat(methods.rejection(PROMOTE, promotion(self.getID())).message())
                 .isEqualTo("etcdserver: can only promote a learner member");
     }
 
     @Test
-    void changeThatWouldCostTheQuorumIsRefusedInEtcdsWords() {
+    void rejectsQuorumLosingChangeWithEtcdMessage() {
         methods.consensus.failWith(new NotCommittedException("etcdserver: unhealthy cluster"));
 
-        assertThat(methods.refusal(ADD, add("http://h:1")))
+        assertThat(methods.rejection(ADD, add("http://h:1")))
                 .isEqualTo(new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: unhealthy cluster"));
     }
 
     private MemberListResponse list(MemberListRequest request) {
-        return methods.answer(SERVICE + "MemberList", request, MemberListResponse.class);
+        return methods.response(SERVICE + "MemberList", request, MemberListResponse.class);
     }
 
     private static MemberAddRequest add(String peerUrl) {
@@ -131,7 +131,7 @@ class ClusterServiceTest {
     }
 
     private List<Member> remove(long id) {
-        return methods.answer(REMOVE, removal(id), MemberRemoveResponse.class).getMembersList();
+        return methods.response(REMOVE, removal(id), MemberRemoveResponse.class).getMembersList();
     }
 
     private static MemberRemoveRequest removal(long id) {

@@ -18,20 +18,20 @@ class HealthServiceTest {
     private final ServedMethods methods = new ServedMethods();
 
     @Test
-    void serverIsKnownAsAWholeAlone() {
+    void reportsOnlyOverallServerHealth() {
         assertThat(status("Check", WHOLE)).isEqualTo(ServingStatus.SERVING);
-        assertThat(methods.refusal(SERVICE + "Check", PART))
+        assertThat(methods.rejection(SERVICE + "Check", PART))
                 .isEqualTo(new CallStatus(StatusCode.NOT_FOUND, "unknown service"));
     }
 
     @Test
-    void watchTellsTheStatusAtOnce() {
+    void watchSendsStatusImmediately() {
         assertThat(status("Watch", WHOLE)).isEqualTo(ServingStatus.SERVING);
         assertThat(status("Watch", PART)).isEqualTo(ServingStatus.SERVICE_UNKNOWN);
     }
 
     private ServingStatus status(String method, HealthCheckRequest request) {
-        return methods.answer(SERVICE + method, request, HealthCheckResponse.class)
+        return methods.response(SERVICE + method, request, HealthCheckResponse.class)
                 .getStatus();
     }
 }

@@ -33,8 +33,8 @@ class HealthWireTest {
     }
 
     @Test
-    void serverSaysThatItServes() throws Exception {
-        var check = server.ask(
+    void reportsServing() throws Exception {
+        var check = server.unary(
                 "grpc.health.v1.Health/Check",
                 HealthCheckRequest.getDefaultInstance(),
                 HealthCheckResponse.getDefaultInstance());
@@ -43,7 +43,7 @@ class HealthWireTest {
                 MethodType.SERVER_STREAMING,
                 HealthCheckRequest.getDefaultInstance(),
                 HealthCheckResponse.getDefaultInstance());
-        watch.sentAll();
+        watch.halfClose();
 
         assertThat(check.next().getStatus()).isEqualTo(ServingStatus.SERVING);
         assertThat(check.end().isOk()).isTrue();
@@ -54,7 +54,7 @@ class HealthWireTest {
 
     @Test
     void memberReportsItsStatusAndSendsASnapshotWithItsHashLast() throws Exception {
-        var status = server.ask(
+        var status = server.unary(
                 "etcdserverpb.Maintenance/Status",
                 StatusRequest.getDefaultInstance(),
                 StatusResponse.getDefaultInstance());
@@ -63,7 +63,7 @@ class HealthWireTest {
                 MethodType.SERVER_STREAMING,
                 SnapshotRequest.getDefaultInstance(),
                 SnapshotResponse.getDefaultInstance());
-        snapshot.sentAll();
+        snapshot.halfClose();
 
         assertThat(status.next().getDbSize()).isPositive();
         var digest = MessageDigest.getInstance("SHA-256");

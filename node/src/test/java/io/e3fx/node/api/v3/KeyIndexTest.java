@@ -19,7 +19,7 @@ class KeyIndexTest {
     private final KeyIndex<Integer> index = new KeyIndex<>();
 
     @Test
-    void thoseWhoWantAKeyAreFoundAndNoOthers() {
+    void findsExactlyTheReadersOfKey() {
         Map<Integer, KeyRange> readers = new HashMap<>();
         int found = 0;
         for (int i = 0; i < 3000; i++) {
@@ -38,14 +38,14 @@ class KeyIndexTest {
                     .filter(entry -> entry.getValue().contains(key))
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toSet());
-            assertThat(wanting(key)).as("step %d, %s", i, key).isEqualTo(expected);
+            assertThat(readersOf(key)).as("step %d, %s", i, key).isEqualTo(expected);
             assertThat(index.size()).isEqualTo(readers.size());
             found += expected.size();
         }
         assertThat(found).isGreaterThan(3000);
     }
 
-    private Set<Integer> wanting(ByteString key) {
+    private Set<Integer> readersOf(ByteString key) {
         Set<Integer> readers = new HashSet<>();
         index.forEach(key, readers::add);
         return readers;

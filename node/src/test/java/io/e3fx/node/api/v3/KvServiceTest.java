@@ -18,17 +18,17 @@ class KvServiceTest {
     private final ServedMethods methods = new ServedMethods();
 
     @Test
-    void requestMayBeAsLongAsTheLimitAndNoByteLonger() {
-        assertThat(methods.answer("/etcdserverpb.KV/Put", put(999), PutResponse.class)
+    void enforcesExactRequestSizeLimit() {
+        assertThat(methods.response("/etcdserverpb.KV/Put", put(999), PutResponse.class)
                         .getHeader()
                         .getRevision())
                 .isEqualTo(2);
-        assertThat(methods.refusal("/etcdserverpb.KV/Put", put(1000)))
+        assertThat(methods.rejection("/etcdserverpb.KV/Put", put(1000)))
                 .isEqualTo(new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: request is too large"));
     }
 
     @Test
-    void anOperationThatIsNoneIsRefused() {
+    void rejectsEmptyOperation() {
         TxnRequest empty = TxnRequest.newBuilder()
                 .addFailure(RequestOp.getDefaultInstance())
                 .build();
@@ -36,21 +36,21 @@ class KvServiceTest {
                 .addSuccess(RequestOp.newBuilder().setRequestTxn(empty))
                 .build();
         for (TxnRequest request : List.of(empty, around)) {
-            assertThat(methods.refusal("/etcdserverpb.KV/Txn", request))
+            assertThat(methods.rejection("/etcdserverpb.KV/Txn", request))
                     .isEqualTo(new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: key not found"));
         }
     }
 
     @Test
     void readOnlyTransactionBypassesTheLog() {
-        methods.answer("/etcdserverpb.KV/Put", put(1), PutResponse.class);
+        methods.response("/etcdserverpb.KV/Put", put(1), PutResponse.class);
         var before = methods.consensus.applied();
         TxnRequest read = TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder()
                         .setRequestRange(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"))))
                 .build();
 
-        TxnResponse response = methods.answer("/etcdserverpb.KV/Txn", read, TxnResponse.class);
+        TxnResponse response = methods.response("/etcdserverpb.KV/Txn", read, TxnResponse.class);
 
         assertThat(response.getResponses(0).getResponseRange().getCount()).isEqualTo(1);
         assertThat(methods.consensus.applied()).isSameAs(before);

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
-import static io.e3fx.node.api.v3.WatchTalk.creation;
-import static io.e3fx.node.api.v3.WatchTalk.range;
+import static io.e3fx.node.api.v3.WatchDriver.creation;
+import static io.e3fx.node.api.v3.WatchDriver.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -82,7 +82,7 @@ class LargeResponsesWireTest {
                 .setSortOrder(RangeRequest.SortOrder.DESCEND)
                 .build();
 
-        RangeResponse response = ask("KV/Range", request, RangeResponse.getDefaultInstance());
+        RangeResponse response = unary("KV/Range", request, RangeResponse.getDefaultInstance());
 
         assertThat(keys(response.getKvsList())).isEqualTo(KEYS.reversed().subList(0, limit));
         assertThat(response.getKvsList()).allMatch(pair -> pair.getValue().isEmpty());
@@ -91,7 +91,7 @@ class LargeResponsesWireTest {
     }
 
     @Test
-    void eachOperationOfATransactionSeesTheStoreOfItsTurn() throws Exception {
+    void eachTransactionOperationSeesOnlyEarlierOperations() throws Exception {
         RequestOp get = RequestOp.newBuilder().setRequestRange(ALL).build();
         TxnRequest request = TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder()
@@ -100,7 +100,7 @@ class LargeResponsesWireTest {
                 .addSuccess(get)
                 .build();
 
-        TxnResponse response = ask("KV/Txn", request, TxnResponse.getDefaultInstance());
+        TxnResponse response = unary("KV/Txn", request, TxnResponse.getDefaultInstance());
 
         RangeResponse before =
                 response.getResponses(0).getResponseTxn().getResponses(0).getResponseRange();
@@ -112,9 +112,9 @@ class LargeResponsesWireTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aWatcherGetsALargeRevisionBetweenItsNeighbours(boolean fragment) throws Exception {
+    void watcherReceivesLargeRevisionInOrder(boolean fragment) throws Exception {
         long start = server.store().revision();
-        DeleteRangeResponse deleted = ask("KV/DeleteRange", DELETE_ALL, DeleteRangeResponse.getDefaultInstance());
+        DeleteRangeResponse deleted = unary("KV/DeleteRange", DELETE_ALL, DeleteRangeResponse.getDefaultInstance());
         server.apply(WatchedStore.putting("k", "later"));
 
         var watch = server.call(
@@ -134,18 +134,18 @@ class LargeResponsesWireTest {
         assertThat(response.getEventsCount() < KEYS.size()).isEqualTo(fragment);
         assertThat(keys(deleted.getPrevKvsList())).isEqualTo(KEYS);
         assertThat(events.stream().map(Event::getPrevKv).toList()).isEqualTo(deleted.getPrevKvsList());
-        assertThat(WatchTalk.inShort(watch.next())).endsWith(" k=later");
+        assertThat(WatchDriver.summary(watch.next())).endsWith(" k=later");
     }
 
     @Test
     void leasesAndTheirKeysAreListed() throws Exception {
         IntStream.range(100, 1_100).forEach(id -> server.apply(new V3Request.LeaseGrant(id, 60)));
 
-        var ttl = ask(
+        var ttl = unary(
                 "Lease/LeaseTimeToLive",
                 LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build(),
                 LeaseTimeToLiveResponse.getDefaultInstance());
-        var leases = ask(
+        var leases = unary(
                 "Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance());
 
         assertThat(ttl.getGrantedTTL()).isEqualTo(60);
@@ -163,15 +163,15 @@ class LargeResponsesWireTest {
                 .addAllSuccess(Collections.nCopies(128, get))
                 .build();
 
-        Status status = server.ask("etcdserverpb.KV/Txn", request, TxnResponse.getDefaultInstance())
+        Status status = server.unary("etcdserverpb.KV/Txn", request, TxnResponse.getDefaultInstance())
                 .end();
 
         assertThat(status.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
         assertThat(status.getDescription()).contains("trying to send message larger than max");
     }
 
-    private <R extends Message> R ask(String method, Message request, R emptyResponse) throws Exception {
-        return server.ask("etcdserverpb." + method, request, emptyResponse).next();
+    private <R extends Message> R unary(String method, Message request, R emptyResponse) throws Exception {
+        return server.unary("etcdserverpb." + method, request, emptyResponse).next();
     }
 
     private static List<String> keys(List<KeyValue> kvs) {

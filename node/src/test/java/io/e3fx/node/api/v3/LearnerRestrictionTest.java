@@ -12,7 +12,7 @@ import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
 import io.e3fx.messages.WatchRequest;
-import io.e3fx.node.api.http.AnswerStream.Next;
+import io.e3fx.node.api.http.ResponseStream.Next;
 import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Rpc;
@@ -64,9 +64,9 @@ class LearnerRestrictionTest {
     @Test
     void aLearnerServesSerializableRangesStatusAndSnapshots() {
         assertThat(first("KV/Range", RANGE.toBuilder().setSerializable(true).build()))
-                .isInstanceOf(Next.Answer.class);
+                .isInstanceOf(Next.Response.class);
         assertThat(first("Maintenance/Snapshot", SnapshotRequest.getDefaultInstance()))
-                .isInstanceOf(Next.Answer.class);
+                .isInstanceOf(Next.Response.class);
         assertThat(status().getIsLearner()).isTrue();
     }
 
@@ -82,7 +82,7 @@ class LearnerRestrictionTest {
                 .allMatch(rejected::equals);
 
         var _ = voter.consensus.propose(new Command.PromoteMember(LEARNER, Instant.EPOCH));
-        assertThat(first("KV/Put", PUT)).isInstanceOf(Next.Answer.class);
+        assertThat(first("KV/Put", PUT)).isInstanceOf(Next.Response.class);
         assertThat(status().getIsLearner()).isFalse();
     }
 
@@ -90,14 +90,14 @@ class LearnerRestrictionTest {
     void theLeadershipIsNotMovedToALearner() {
         MoveLeaderRequest request =
                 MoveLeaderRequest.newBuilder().setTargetID(LEARNER.value()).build();
-        assertThat(voter.refusal("/etcdserverpb.Maintenance/MoveLeader", request)
+        assertThat(voter.rejection("/etcdserverpb.Maintenance/MoveLeader", request)
                         .message())
                 .isEqualTo("etcdserver: bad leader transferee");
     }
 
     private StatusResponse status() {
         return (StatusResponse)
-                ((Next.Answer<?>) first("Maintenance/Status", StatusRequest.getDefaultInstance())).message();
+                ((Next.Response<?>) first("Maintenance/Status", StatusRequest.getDefaultInstance())).message();
     }
 
     private Next<?> first(String name, Message request) {

@@ -45,19 +45,19 @@ class LeaseWireTest {
     }
 
     @Test
-    void serverPicksAPositiveIdAndRaisesAShortTime() throws Exception {
+    void assignsPositiveIdAndRaisesShortTtl() throws Exception {
         LeaseGrantResponse granted = grant(0, 1);
 
         assertThat(granted.getID()).isPositive();
         assertThat(granted.getTTL()).isEqualTo(2);
         assertThat(granted.getHeader().getRevision()).isEqualTo(1);
-        assertThat(ask("Leases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance())
+        assertThat(unary("Leases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance())
                         .getLeasesList())
                 .containsExactly(LeaseStatus.newBuilder().setID(granted.getID()).build());
     }
 
     @Test
-    void renewalsAreAnsweredInOneStreamThoseOfUnknownLeasesToo() throws Exception {
+    void oneStreamHandlesRenewalsIncludingUnknownLeases() throws Exception {
         var _ = grant(7, 60);
         var stream = server.call(
                 SERVICE + "KeepAlive",
@@ -71,12 +71,12 @@ class LeaseWireTest {
         assertThat(unknown.getID()).isEqualTo(8);
         assertThat(unknown.getTTL()).isZero();
 
-        stream.sentAll();
+        stream.halfClose();
         assertThat(stream.end().getCode()).isEqualTo(Status.Code.OK);
     }
 
     @Test
-    void aBurstOfRenewalsIsAnsweredInOrder() throws Exception {
+    void respondsToBurstOfRenewalsInOrder() throws Exception {
         int renewals = 3 * KeepAlive.MAX_PENDING;
         var _ = grant(7, 60);
         var stream = server.call(
@@ -87,7 +87,7 @@ class LeaseWireTest {
         for (int id = 2; id <= renewals; id++) {
             stream.send(LeaseKeepAliveRequest.newBuilder().setID(id).build());
         }
-        stream.sentAll();
+        stream.halfClose();
 
         for (int id = 1; id <= renewals; id++) {
             LeaseKeepAliveResponse response = stream.next();
@@ -98,7 +98,7 @@ class LeaseWireTest {
     }
 
     @Test
-    void leaseTellsItsTimeAndItsKeys() throws Exception {
+    void reportsTtlAndAttachedKeys() throws Exception {
         var _ = grant(7, 60);
         server.apply(new V3Request.Put(ByteString.of("a"), ByteString.EMPTY, 7, Set.of()));
         nanos += Duration.ofMillis(1500).toNanos();
@@ -110,7 +110,7 @@ class LeaseWireTest {
     }
 
     @Test
-    void leaseThatIsNotRenewedIsGoneWithItsKeys() throws Exception {
+    void unrenewedLeaseExpiresWithItsKeys() throws Exception {
         var _ = grant(7, 2);
         server.apply(new V3Request.Put(ByteString.of("a"), ByteString.EMPTY, 7, Set.of()));
         nanos += Duration.ofSeconds(2).toNanos();
@@ -122,7 +122,7 @@ class LeaseWireTest {
 
     @Test
     void revokingAnUnknownLeaseIsAnError() throws Exception {
-        Status status = server.ask(
+        Status status = server.unary(
                         SERVICE + "Revoke",
                         LeaseRevokeRequest.newBuilder().setID(7).build(),
                         LeaseRevokeResponse.getDefaultInstance())
@@ -133,7 +133,7 @@ class LeaseWireTest {
     }
 
     private LeaseGrantResponse grant(long id, long ttlSeconds) throws Exception {
-        LeaseGrantResponse granted = ask(
+        LeaseGrantResponse granted = unary(
                 "Grant",
                 LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds).build(),
                 LeaseGrantResponse.getDefaultInstance());
@@ -142,13 +142,13 @@ class LeaseWireTest {
     }
 
     private LeaseTimeToLiveResponse timeToLive(long id) throws Exception {
-        return ask(
+        return unary(
                 "TimeToLive",
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build(),
                 LeaseTimeToLiveResponse.getDefaultInstance());
     }
 
-    private <Q extends Message, R extends Message> R ask(String method, Q request, R emptyAnswer) throws Exception {
-        return server.ask(SERVICE + method, request, emptyAnswer).next();
+    private <Q extends Message, R extends Message> R unary(String method, Q request, R emptyResponse) throws Exception {
+        return server.unary(SERVICE + method, request, emptyResponse).next();
     }
 }

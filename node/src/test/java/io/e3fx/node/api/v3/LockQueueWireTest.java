@@ -54,13 +54,13 @@ class LockQueueWireTest {
     }
 
     @Test
-    void lockIsHeldByOneAtATime() throws Exception {
+    void lockIsMutuallyExclusive() throws Exception {
         LockResponse first = lock(0x1a).next();
         assertThat(first.getKey().toStringUtf8()).isEqualTo("n/1a");
         var waiting = lock(0x2b);
         await(() -> keys().size() == 2);
 
-        var unlocked = server.ask(
+        var unlocked = server.unary(
                 "v3lockpb.Lock/Unlock",
                 UnlockRequest.newBuilder().setKey(first.getKey()).build(),
                 UnlockResponse.getDefaultInstance());
@@ -73,7 +73,7 @@ class LockQueueWireTest {
     }
 
     @Test
-    void clientThatGoesGivesUpItsPlace() throws Exception {
+    void disconnectedClientLeavesQueue() throws Exception {
         var _ = lock(0x1a).next();
         var waiting = lock(0x2b);
         await(() -> keys().size() == 2);
@@ -98,7 +98,7 @@ class LockQueueWireTest {
     }
 
     @Test
-    void waitingEndsWithTheLease() throws Exception {
+    void waitFailsWhenLeaseEnds() throws Exception {
         var _ = lock(0x1a).next();
         var waiting = lock(0x2b);
         await(() -> keys().size() == 2);
@@ -108,7 +108,7 @@ class LockQueueWireTest {
     }
 
     @Test
-    void clientWithoutALeaseGetsOne() throws Exception {
+    void grantsLeaseIfClientSuppliesNone() throws Exception {
         assertThat(lock(0).next().getKey().toStringUtf8()).matches("n/[0-9a-f]+");
         assertThat(server.store().leases().byId()).hasSize(3);
     }
@@ -121,13 +121,13 @@ class LockQueueWireTest {
     }
 
     @Test
-    void leaderIsObservedWithAllThatItProclaims() throws Exception {
+    void observeReportsLeaderAndEveryProclamation() throws Exception {
         var observer = server.call(
                 ELECTION + "Observe",
                 MethodType.SERVER_STREAMING,
                 LeaderRequest.newBuilder().setName(NAME).build(),
                 LeaderResponse.getDefaultInstance());
-        observer.sentAll();
+        observer.halfClose();
         LeaderKey one = campaign(0x1a, "one").next().getLeader();
         var next = campaign(0x2b, "other");
         await(() -> keys().size() == 2);
@@ -135,7 +135,7 @@ class LockQueueWireTest {
             var _ = proclaim(one, value).next();
         }
         assertThat(leader().next().getKv().getValue().toStringUtf8()).isEqualTo("three");
-        var _ = server.ask(
+        var _ = server.unary(
                         ELECTION + "Resign",
                         ResignRequest.newBuilder().setLeader(one).build(),
                         ResignResponse.getDefaultInstance())
@@ -149,14 +149,14 @@ class LockQueueWireTest {
     }
 
     private ListeningClient<LockRequest, LockResponse> lock(long lease) {
-        return server.ask(
+        return server.unary(
                 "v3lockpb.Lock/Lock",
                 LockRequest.newBuilder().setName(NAME).setLease(lease).build(),
                 LockResponse.getDefaultInstance());
     }
 
     private ListeningClient<CampaignRequest, CampaignResponse> campaign(long lease, String value) {
-        return server.ask(
+        return server.unary(
                 ELECTION + "Campaign",
                 CampaignRequest.newBuilder()
                         .setName(NAME)
@@ -167,7 +167,7 @@ class LockQueueWireTest {
     }
 
     private ListeningClient<LeaderRequest, LeaderResponse> leader() {
-        return server.ask(
+        return server.unary(
                 ELECTION + "Leader",
                 LeaderRequest.newBuilder().setName(NAME).build(),
                 LeaderResponse.getDefaultInstance());
@@ -181,7 +181,7 @@ class LockQueueWireTest {
     }
 
     private ListeningClient<ProclaimRequest, ProclaimResponse> proclaim(ProclaimRequest request) {
-        return server.ask(ELECTION + "Proclaim", request, ProclaimResponse.getDefaultInstance());
+        return server.unary(ELECTION + "Proclaim", request, ProclaimResponse.getDefaultInstance());
     }
 
     private void passSeconds(int seconds) {

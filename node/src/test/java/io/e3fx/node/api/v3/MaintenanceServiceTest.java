@@ -40,7 +40,7 @@ class MaintenanceServiceTest {
     private final long self = methods.member.self().id().value();
 
     @Test
-    void statusTellsHowTheMemberStands() {
+    void statusReportsMemberState() {
         StatusResponse empty = status();
         put(3);
 
@@ -55,7 +55,7 @@ class MaintenanceServiceTest {
     }
 
     @Test
-    void statusTellsOfAMissingLeader() {
+    void statusReportsMissingLeader() {
         methods.consensus.loseLeader();
 
         assertThat(status().getErrorsList()).containsExactly("etcdserver: no leader");
@@ -63,7 +63,7 @@ class MaintenanceServiceTest {
     }
 
     @Test
-    void alarmThatIsSetByHandRefusesWritesUntilItIsTakenOff() {
+    void manualAlarmRejectsWritesUntilDisarmed() {
         AlarmMember alarm = AlarmMember.newBuilder()
                 .setMemberID(self)
                 .setAlarm(AlarmType.NOSPACE)
@@ -71,7 +71,7 @@ class MaintenanceServiceTest {
         assertThat(alarm(AlarmAction.ACTIVATE).getAlarmsList()).containsExactly(alarm);
         assertThat(alarm(AlarmAction.GET).getAlarmsList()).containsExactly(alarm);
 
-        assertThat(methods.refusal(PUT, PAIR))
+        assertThat(methods.rejection(PUT, PAIR))
                 .isEqualTo(new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"));
         assertThat(status().getErrorsList())
                 .containsExactly("memberID:" + Long.toUnsignedString(self) + " alarm:NOSPACE ");
@@ -88,14 +88,14 @@ class MaintenanceServiceTest {
                 .setMemberID(1)
                 .build();
 
-        assertThat(methods.answer(SERVICE + "Alarm", request, AlarmResponse.class)
+        assertThat(methods.response(SERVICE + "Alarm", request, AlarmResponse.class)
                         .getAlarmsList())
                 .isEmpty();
         assertThat(alarm(AlarmAction.GET).getAlarmsList()).isEmpty();
     }
 
     @Test
-    void physicalCompactionAnswersWhenItIsCarriedOut() {
+    void physicalCompactionRespondsAfterSweep() {
         put(3000);
 
         CompactionResponse done =
@@ -106,12 +106,12 @@ class MaintenanceServiceTest {
     }
 
     @Test
-    void defragmentationFreesWhatCompactionHasForgotten() {
+    void defragmentationFreesCompactedHistory() {
         put(3000);
         compact(CompactionRequest.newBuilder().setRevision(3001));
         assertThat(isSweepLeft()).isTrue();
 
-        DefragmentResponse done = methods.answer(
+        DefragmentResponse done = methods.response(
                 SERVICE + "Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.class);
 
         assertThat(done).isEqualTo(DefragmentResponse.getDefaultInstance());
@@ -119,7 +119,7 @@ class MaintenanceServiceTest {
     }
 
     @Test
-    void hashIsThatOfTheRevisionHoweverMuchIsSwept() {
+    void hashIsIndependentOfSweepProgress() {
         put(3);
         int atThree = hash(3).getHash();
         put(1);
@@ -131,7 +131,7 @@ class MaintenanceServiceTest {
 
         assertThat(hash(5).getHash()).isEqualTo(unswept.getHash());
         assertThat(unswept.getCompactRevision()).isEqualTo(4);
-        HashResponse whole = methods.answer(SERVICE + "Hash", HashRequest.getDefaultInstance(), HashResponse.class);
+        HashResponse whole = methods.response(SERVICE + "Hash", HashRequest.getDefaultInstance(), HashResponse.class);
         assertThat(whole.getHash()).isEqualTo(hash(0).getHash());
     }
 
@@ -140,29 +140,29 @@ class MaintenanceServiceTest {
         put(3);
         compact(CompactionRequest.newBuilder().setRevision(4));
 
-        assertThat(methods.refusal(SERVICE + "HashKV", hashRequest(3)).message())
+        assertThat(methods.rejection(SERVICE + "HashKV", hashRequest(3)).message())
                 .isEqualTo("etcdserver: mvcc: required revision has been compacted");
-        assertThat(methods.refusal(SERVICE + "HashKV", hashRequest(9)).message())
+        assertThat(methods.rejection(SERVICE + "HashKV", hashRequest(9)).message())
                 .isEqualTo("etcdserver: mvcc: required revision is a future revision");
     }
 
     @Test
-    void leaderHandsOverToMembersAlone() {
+    void transfersLeadershipOnlyToMembers() {
         MoveLeaderRequest request =
                 MoveLeaderRequest.newBuilder().setTargetID(self).build();
-        methods.answer(SERVICE + "MoveLeader", request, MoveLeaderResponse.class);
+        methods.response(SERVICE + "MoveLeader", request, MoveLeaderResponse.class);
         assertThat(methods.administration.madeLeader())
                 .contains(methods.member.self().id());
 
-        assertThat(refusalToMove(1)).isEqualTo("etcdserver: bad leader transferee");
+        assertThat(moveLeaderError(1)).isEqualTo("etcdserver: bad leader transferee");
         methods.administration.failWith(new NotPossibleException("it is 2000 entries behind"));
-        assertThat(refusalToMove(self)).isEqualTo("etcdserver: leadership transfer failed: it is 2000 entries behind");
+        assertThat(moveLeaderError(self)).isEqualTo("etcdserver: leadership transfer failed: it is 2000 entries behind");
         methods.consensus.loseLeader();
-        assertThat(refusalToMove(self)).isEqualTo("etcdserver: not leader");
+        assertThat(moveLeaderError(self)).isEqualTo("etcdserver: not leader");
     }
 
     @Test
-    void thereIsNoVersionToGoDownTo() {
+    void rejectsEveryDowngradeTarget() {
         String badFormat = "etcdserver: wrong downgrade target version format";
         String badVersion = "etcdserver: invalid downgrade target version";
 
@@ -174,11 +174,11 @@ class MaintenanceServiceTest {
     }
 
     private boolean isSweepLeft() {
-        return methods.consensus.applied().state().v3().keyspace().isSweepLeft();
+        return methods.consensus.applied().state().v3().keyspace().needsSweep();
     }
 
     private StatusResponse status() {
-        return methods.answer(SERVICE + "Status", StatusRequest.getDefaultInstance(), StatusResponse.class);
+        return methods.response(SERVICE + "Status", StatusRequest.getDefaultInstance(), StatusResponse.class);
     }
 
     private AlarmResponse alarm(AlarmAction action) {
@@ -187,25 +187,25 @@ class MaintenanceServiceTest {
                 .setMemberID(self)
                 .setAlarm(AlarmType.NOSPACE)
                 .build();
-        return methods.answer(SERVICE + "Alarm", request, AlarmResponse.class);
+        return methods.response(SERVICE + "Alarm", request, AlarmResponse.class);
     }
 
     private CompactionResponse compact(CompactionRequest.Builder request) {
-        return methods.answer("/etcdserverpb.KV/Compact", request.build(), CompactionResponse.class);
+        return methods.response("/etcdserverpb.KV/Compact", request.build(), CompactionResponse.class);
     }
 
     private HashKVResponse hash(long revision) {
-        return methods.answer(SERVICE + "HashKV", hashRequest(revision), HashKVResponse.class);
+        return methods.response(SERVICE + "HashKV", hashRequest(revision), HashKVResponse.class);
     }
 
     private static HashKVRequest hashRequest(long revision) {
         return HashKVRequest.newBuilder().setRevision(revision).build();
     }
 
-    private String refusalToMove(long target) {
+    private String moveLeaderError(long target) {
         MoveLeaderRequest request =
                 MoveLeaderRequest.newBuilder().setTargetID(target).build();
-        return methods.refusal(SERVICE + "MoveLeader", request).message();
+        return methods.rejection(SERVICE + "MoveLeader", request).message();
     }
 
     private String downgrade(DowngradeAction action, String version) {
@@ -213,12 +213,12 @@ class MaintenanceServiceTest {
                 .setAction(action)
                 .setVersion(version)
                 .build();
-        return methods.refusal(SERVICE + "Downgrade", request).message();
+        return methods.rejection(SERVICE + "Downgrade", request).message();
     }
 
     private void put(int times) {
         for (int i = 0; i < times; i++) {
-            methods.answer(PUT, PAIR, PutResponse.class);
+            methods.response(PUT, PAIR, PutResponse.class);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.e3fx.node.api.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.RawClient.Answer;
+import io.e3fx.node.RawClient.Response;
 import io.e3fx.node.WireTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -25,13 +25,13 @@ class MaintenanceWireTest extends WireTest {
     }
 
     @Test
-    void fullStoreRefusesWritesOfTheV3ApiAlone() throws IOException {
+    void fullStoreRejectsOnlyV3Writes() throws IOException {
         post("maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\",\"memberID\":\"1\"}");
 
-        Answer refused = post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");
-        assertThat(refused.status()).isEqualTo(429);
-        assertThat(refused.body()).contains("\"etcdserver: mvcc: database space exceeded\"");
-        assertThat(client.send("PUT", "/v2/keys/a?value=b").answer().status()).isEqualTo(201);
+        Response rejected = post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");
+        assertThat(rejected.status()).isEqualTo(429);
+        assertThat(rejected.body()).contains("\"etcdserver: mvcc: database space exceeded\"");
+        assertThat(client.send("PUT", "/v2/keys/a?value=b").response().status()).isEqualTo(201);
 
         post("maintenance/alarm", "{\"action\":\"DEACTIVATE\",\"alarm\":\"NOSPACE\"}");
         assertThat(post("kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}").status())
@@ -40,13 +40,13 @@ class MaintenanceWireTest extends WireTest {
 
     @Test
     void aSnapshotIsStreamedInParts() throws IOException {
-        Answer snapshot = post("maintenance/snapshot", "{}");
+        Response snapshot = post("maintenance/snapshot", "{}");
 
         assertThat(snapshot.status()).isEqualTo(200);
         assertThat(snapshot.body().lines()).hasSizeGreaterThan(1).allMatch(line -> line.contains("\"blob\":"));
     }
 
-    private Answer post(String path, String body) throws IOException {
-        return client.sendJson("POST", "/v3/" + path, body).answer();
+    private Response post(String path, String body) throws IOException {
+        return client.sendJson("POST", "/v3/" + path, body).response();
     }
 }

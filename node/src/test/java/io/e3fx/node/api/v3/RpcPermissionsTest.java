@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.e3fx.messages.WatchResponse;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Rpc;
 import io.e3fx.node.lease.Lessor;
 import io.e3fx.node.machine.Command;
@@ -177,9 +177,9 @@ class RpcPermissionsTest {
                 .orElseThrow();
         Optional<String> user = Optional.of(caller).filter(name -> !name.equals(ANONYMOUS));
         String error = switch (ServedMethods.first(method, request(method, row), user)) {
-            case AnswerStream.Next.End<?>(var status) -> status.message();
-            case AnswerStream.Next.Answer<?>(WatchResponse watch) -> watch.getCancelReason();
-            case AnswerStream.Next.Answer<?> _, AnswerStream.Next.Nothing<?> _ -> "";
+            case ResponseStream.Next.End<?>(var status) -> status.message();
+            case ResponseStream.Next.Response<?>(WatchResponse watch) -> watch.getCancelReason();
+            case ResponseStream.Next.Response<?> _, ResponseStream.Next.Nothing<?> _ -> "";
         };
         return !error.contains("permission denied") && !error.contains("user name is empty");
     }
@@ -218,7 +218,7 @@ class RpcPermissionsTest {
                         new V3Request.LeaseGrant(8, 60),
                         new V3Request.Put(ByteString.of("ae/7"), ByteString.EMPTY, 7, Set.of()),
                         new V3Request.Put(ByteString.of("z"), ByteString.EMPTY, 8, Set.of()))
-                .forEach(request -> commands.add(new Command.OfV3<>(request, Instant.EPOCH)));
+                .forEach(request -> commands.add(new Command.V3Operation<>(request, Instant.EPOCH)));
         for (String user : Required.USER.callers()) {
             commands.add(command(new V3AuthChange.AddUser(user, Optional.empty())));
             commands.add(new Command.ChangeAuth(
@@ -237,6 +237,6 @@ class RpcPermissionsTest {
     }
 
     private static Command<?> command(V3AuthChange change) {
-        return new Command.OfV3Auth(change, new Caller.Member(), Instant.EPOCH);
+        return new Command.ChangeV3Auth(change, new Caller.Member(), Instant.EPOCH);
     }
 }

@@ -3,7 +3,7 @@ package io.e3fx.node.api.v3;
 import com.google.protobuf.Message;
 import io.e3fx.node.InMemoryAdministration;
 import io.e3fx.node.InMemoryConsensus;
-import io.e3fx.node.api.http.AnswerStream;
+import io.e3fx.node.api.http.ResponseStream;
 import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.BidiStream;
 import io.e3fx.node.api.http.Call;
@@ -40,10 +40,10 @@ final class ServedMethods {
 
     ServedMethods() {
         Membership membership =
-                Membership.founding(Map.of("one", List.of(new MemberUrl("http://127.0.0.1:2380"))), "token");
+                Membership.initial(Map.of("one", List.of(new MemberUrl("http://127.0.0.1:2380"))), "token");
         ServedMember.Self self =
                 new ServedMember.Self(membership.members().getFirst().id(), "one", Instant.EPOCH, List.of());
-        consensus = new InMemoryConsensus(self.id(), State.founding(membership), feed);
+        consensus = new InMemoryConsensus(self.id(), State.initial(membership), feed);
         administration = new InMemoryAdministration(consensus);
         Readiness readiness = new Readiness(Duration.ofSeconds(5));
         InstantSource clock = InstantSource.system();
@@ -74,16 +74,16 @@ final class ServedMethods {
     }
 
     /** Returns the response to a request that must succeed. */
-    <R extends Message> R answer(String path, Message request, Class<R> type) {
-        return type.cast(((AnswerStream.Next.Answer<?>) first(path, request)).message());
+    <R extends Message> R response(String path, Message request, Class<R> type) {
+        return type.cast(((ResponseStream.Next.Response<?>) first(path, request)).message());
     }
 
     /** Returns the status of a request that must be rejected. */
-    CallStatus refusal(String path, Message request) {
-        return ((AnswerStream.Next.End<?>) first(path, request)).status();
+    CallStatus rejection(String path, Message request) {
+        return ((ResponseStream.Next.End<?>) first(path, request)).status();
     }
 
-    private AnswerStream.Next<?> first(String path, Message request) {
+    private ResponseStream.Next<?> first(String path, Message request) {
         Rpc<?, ?> method = methods.stream()
                 .filter(one -> one.path().equals(path))
                 .findFirst()
@@ -93,24 +93,24 @@ final class ServedMethods {
 
     /** The first response to a request from a client whose certificate names {@code user}. */
     @SuppressWarnings("unchecked") // The test names a method that takes such requests.
-    static <Q extends Message> AnswerStream.Next<?> first(Rpc<Q, ?> method, Message request, Optional<String> user) {
-        Woken call = new Woken(user);
+    static <Q extends Message> ResponseStream.Next<?> first(Rpc<Q, ?> method, Message request, Optional<String> user) {
+        FakeCall call = new FakeCall(user);
         BidiStream<Q, ?> conversation = method.opener().open(call);
         conversation.receive((Q) request);
         conversation.receivedAll();
-        AnswerStream.Next<?> next = conversation.next();
-        while (next instanceof AnswerStream.Next.Nothing) {
+        ResponseStream.Next<?> next = conversation.next();
+        while (next instanceof ResponseStream.Next.Nothing) {
             call.wakeUps.acquireUninterruptibly();
             next = conversation.next();
         }
         return next;
     }
 
-    private static final class Woken implements Call {
+    private static final class FakeCall implements Call {
         private final Semaphore wakeUps = new Semaphore(0);
         private final Optional<String> user;
 
-        Woken(Optional<String> user) {
+        FakeCall(Optional<String> user) {
             this.user = user;
         }
 

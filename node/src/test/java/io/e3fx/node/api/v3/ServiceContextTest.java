@@ -21,7 +21,7 @@ class ServiceContextTest {
             }
 
             @Override
-            public void refuse(CallStatus status) {
+            public void reject(CallStatus status) {
                 statuses.add(status);
             }
         };

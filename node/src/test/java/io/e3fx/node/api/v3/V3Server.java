@@ -72,33 +72,33 @@ final class V3Server implements AutoCloseable {
 
     /** Starts a call. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
-            String method, MethodType type, Q request, R emptyAnswer) {
-        return call(method, type, request, emptyAnswer, Map.of());
+            String method, MethodType type, Q request, R emptyResponse) {
+        return call(method, type, request, emptyResponse, Map.of());
     }
 
     /** Starts a call with metadata. */
     <Q extends Message, R extends Message> ListeningClient<Q, R> call(
-            String method, MethodType type, Q request, R emptyAnswer, Map<String, String> metadata) {
-        var call = new ListeningClient<Q, R>(client, GrpcClient.method(method, type, request, emptyAnswer), metadata);
+            String method, MethodType type, Q request, R emptyResponse, Map<String, String> metadata) {
+        var call = new ListeningClient<Q, R>(client, GrpcClient.method(method, type, request, emptyResponse), metadata);
         call.send(request);
         return call;
     }
 
     /** Starts a call and sends its only request. */
-    <Q extends Message, R extends Message> ListeningClient<Q, R> ask(String method, Q request, R emptyAnswer) {
-        var call = call(method, MethodType.UNARY, request, emptyAnswer);
-        call.sentAll();
+    <Q extends Message, R extends Message> ListeningClient<Q, R> unary(String method, Q request, R emptyResponse) {
+        var call = call(method, MethodType.UNARY, request, emptyResponse);
+        call.halfClose();
         return call;
     }
 
     /** Applies a request directly, bypassing the KV service. */
     void apply(V3Request<?> request) {
-        var _ = served.consensus.propose(new Command.OfV3<>(request, Instant.EPOCH));
+        var _ = served.consensus.propose(new Command.V3Operation<>(request, Instant.EPOCH));
     }
 
     /** Changes users and roles. */
     void apply(V3AuthChange command) {
-        var _ = served.consensus.propose(new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
+        var _ = served.consensus.propose(new Command.ChangeV3Auth(command, new Caller.Member(), Instant.EPOCH));
     }
 
     int port() {

@@ -52,7 +52,7 @@ class V3WatchWireTest {
         String value = "x".repeat(1000);
         List<ListeningClient<WatchRequest, WatchResponse>> streams = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            streams.add(watch(Map.of(), WatchTalk.range("k", "l")));
+            streams.add(watch(Map.of(), WatchDriver.range("k", "l")));
         }
         CompletableFuture<Void> written =
                 CompletableFuture.runAsync(() -> IntStream.range(0, writes).forEach(i -> put("k" + i % 7, value)));
@@ -70,22 +70,22 @@ class V3WatchWireTest {
     }
 
     @Test
-    void silentWatchersAreNotifiedOfProgress() throws Exception {
-        var stream = watch(Map.of(), WatchTalk.key("a").setProgressNotify(true));
-        assertThat(WatchTalk.inShort(stream.next())).isEqualTo("0@1");
-        assertThat(WatchTalk.inShort(stream.next())).isEqualTo("0@1");
+    void idleWatchersReceiveProgressNotifications() throws Exception {
+        var stream = watch(Map.of(), WatchDriver.key("a").setProgressNotify(true));
+        assertThat(WatchDriver.summary(stream.next())).isEqualTo("0@1");
+        assertThat(WatchDriver.summary(stream.next())).isEqualTo("0@1");
     }
 
     @Test
-    void streamsThatWantALeaderEndWithoutOne() throws Exception {
-        var wanting = watch(HAS_LEADER, WatchTalk.key("a"));
-        var content = watch(Map.of(), WatchTalk.key("a"));
+    void leaderLossEndsStreamsThatRequireLeader() throws Exception {
+        var requiringLeader = watch(HAS_LEADER, WatchDriver.key("a"));
+        var tolerant = watch(Map.of(), WatchDriver.key("a"));
         server.loseLeader();
-        assertHasNoLeader(wanting.end());
-        assertHasNoLeader(call(HAS_LEADER, WatchTalk.key("a")).end());
+        assertHasNoLeader(requiringLeader.end());
+        assertHasNoLeader(call(HAS_LEADER, WatchDriver.key("a")).end());
 
         put("a", "1");
-        assertThat(WatchTalk.inShort(content.next())).isEqualTo("0@2 a=1");
+        assertThat(WatchDriver.summary(tolerant.next())).isEqualTo("0@2 a=1");
     }
 
     @Test
@@ -103,7 +103,7 @@ class V3WatchWireTest {
     }
 
     @Test
-    void gatewayPassesTheRequirementOn() throws Exception {
+    void gatewayForwardsLeaderRequirement() throws Exception {
         server.loseLeader();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v3/kv/range"))
                 .header("Grpc-Metadata-Hasleader", "true")
@@ -125,7 +125,7 @@ class V3WatchWireTest {
                 .build();
         var call = server.call(
                 "etcdserverpb.KV/Range", MethodType.UNARY, request, RangeResponse.getDefaultInstance(), metadata);
-        call.sentAll();
+        call.halfClose();
         return call.end();
     }
 

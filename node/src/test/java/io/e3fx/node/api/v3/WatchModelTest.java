@@ -36,7 +36,7 @@ class WatchModelTest {
     private final List<Change> history = new ArrayList<>();
 
     private final Map<ByteString, KeyValue> live = new HashMap<>();
-    private int heard;
+    private int receivedEvents;
     private int compacted;
 
     /** A change and the event that a watcher with {@code prev_kv} receives for it. */
@@ -44,7 +44,7 @@ class WatchModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void noEventIsLostDoubledOrOutOfOrder(long seed) {
+    void noEventIsLostDuplicatedOrReordered(long seed) {
         Random random = new Random(seed);
         RandomRequests requests = new RandomRequests(random);
         for (int step = 0; step < STEPS; step++) {
@@ -54,7 +54,7 @@ class WatchModelTest {
             Client client = clients.get(random.nextInt(clients.size()));
             switch (random.nextInt(12)) {
                 case 0 -> client.watch(requests.keys(), start(random));
-                case 1 -> client.talk.send(WatchTalk.progress());
+                case 1 -> client.driver.send(WatchDriver.progress());
                 case 2 -> client.readAll();
                 default -> {}
             }
@@ -64,7 +64,7 @@ class WatchModelTest {
             client.readAll();
             client.listeners.values().forEach(left -> assertThat(left.left()).isEmpty());
         }
-        assertThat(heard).isGreaterThan(1000);
+        assertThat(receivedEvents).isGreaterThan(1000);
         assertThat(compacted).isPositive();
     }
 
@@ -90,11 +90,11 @@ class WatchModelTest {
 
     /** The client of one stream. */
     private final class Client {
-        private final WatchTalk talk = new WatchTalk(store);
+        private final WatchDriver driver = new WatchDriver(store);
         private final Map<Long, Listener> listeners = new HashMap<>();
 
         void watch(KeyRange keys, long start) {
-            WatchResponse created = talk.create(WatchCreateRequest.newBuilder()
+            WatchResponse created = driver.create(WatchCreateRequest.newBuilder()
                     .setKey(KvMessages.message(keys.key()))
                     .setRangeEnd(KvMessages.message(keys.rangeEnd()))
                     .setStartRevision(start)
@@ -109,20 +109,20 @@ class WatchModelTest {
         }
 
         boolean read() {
-            Optional<WatchResponse> answer = talk.next();
-            answer.ifPresent(this::take);
-            return answer.isPresent();
+            Optional<WatchResponse> response = driver.next();
+            response.ifPresent(this::take);
+            return response.isPresent();
         }
 
-        private void take(WatchResponse answer) {
-            long revision = answer.getHeader().getRevision();
-            if (answer.getWatchId() < 0) {
+        private void take(WatchResponse response) {
+            long revision = response.getHeader().getRevision();
+            if (response.getWatchId() < 0) {
                 listeners.values().forEach(listener -> listener.assertSeen(revision));
-            } else if (answer.getCanceled()) {
+            } else if (response.getCanceled()) {
                 compacted++;
-                listeners.remove(answer.getWatchId()).assertMissed(answer.getCompactRevision());
+                listeners.remove(response.getWatchId()).assertMissed(response.getCompactRevision());
             } else {
-                listeners.get(answer.getWatchId()).take(answer);
+                listeners.get(response.getWatchId()).take(response);
             }
         }
 
@@ -139,37 +139,37 @@ class WatchModelTest {
         private final KeyRange keys;
         private final long start;
 
-        private final boolean beganInThePast;
+        private final boolean startedInThePast;
 
         /** The position in the history up to which events have been received. */
-        private int told;
+        private int delivered;
 
-        Listener(KeyRange keys, long start, boolean beganInThePast) {
+        Listener(KeyRange keys, long start, boolean startedInThePast) {
             this.keys = keys;
             this.start = start;
-            this.beganInThePast = beganInThePast;
+            this.startedInThePast = startedInThePast;
         }
 
         /** Returns the changes that the watcher has not received yet. */
         List<Change> left() {
-            return history.subList(told, history.size()).stream()
+            return history.subList(delivered, history.size()).stream()
                     .filter(change -> change.kv().modRevision() >= start
                             && keys.contains(change.kv().key()))
                     .toList();
         }
 
-        void take(WatchResponse answer) {
+        void take(WatchResponse response) {
             List<Change> left = left();
-            assertThat(answer.getEventsCount()).isBetween(1, left.size());
-            for (int i = 0; i < answer.getEventsCount(); i++) {
-                Event event = answer.getEvents(i);
+            assertThat(response.getEventsCount()).isBetween(1, left.size());
+            for (int i = 0; i < response.getEventsCount(); i++) {
+                Event event = response.getEvents(i);
                 Event expected = left.get(i).event();
                 assertThat(event)
                         .isIn(expected, expected.toBuilder().clearPrevKv().build());
             }
-            heard += answer.getEventsCount();
-            told = left.get(answer.getEventsCount() - 1).position() + 1;
-            assertSeen(answer.getHeader().getRevision());
+            receivedEvents += response.getEventsCount();
+            delivered = left.get(response.getEventsCount() - 1).position() + 1;
+            assertSeen(response.getHeader().getRevision());
         }
 
         /** Asserts that the watcher has received all changes up to this revision. */
@@ -182,7 +182,7 @@ class WatchModelTest {
          * started in the past.
          */
         void assertMissed(long compactRevision) {
-            if (!beganInThePast) {
+            if (!startedInThePast) {
                 assertThat(left()).anyMatch(change -> change.kv().modRevision() < compactRevision);
             }
         }

@@ -18,7 +18,7 @@ final class WatchedStore {
     /** Applies the requests as one log entry. */
     void apply(V3Request<?>... requests) {
         var _ = consensus.applyTogether(Arrays.stream(requests)
-                .<Command<?>>map(request -> new Command.OfV3<>(request, Instant.EPOCH))
+                .<Command<?>>map(request -> new Command.V3Operation<>(request, Instant.EPOCH))
                 .toList());
     }
 

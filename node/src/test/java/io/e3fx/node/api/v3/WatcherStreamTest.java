@@ -1,9 +1,9 @@
 package io.e3fx.node.api.v3;
 
-import static io.e3fx.node.api.v3.WatchTalk.cancel;
-import static io.e3fx.node.api.v3.WatchTalk.key;
-import static io.e3fx.node.api.v3.WatchTalk.progress;
-import static io.e3fx.node.api.v3.WatchTalk.range;
+import static io.e3fx.node.api.v3.WatchDriver.cancel;
+import static io.e3fx.node.api.v3.WatchDriver.key;
+import static io.e3fx.node.api.v3.WatchDriver.progress;
+import static io.e3fx.node.api.v3.WatchDriver.range;
 import static io.e3fx.node.api.v3.WatchedStore.deleting;
 import static io.e3fx.node.api.v3.WatchedStore.putting;
 import static java.util.Comparator.comparingLong;
@@ -14,7 +14,7 @@ import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
-import io.e3fx.node.api.http.AnswerStream.Next;
+import io.e3fx.node.api.http.ResponseStream.Next;
 import io.e3fx.node.api.http.Bcrypt;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
@@ -39,80 +39,80 @@ import org.junit.jupiter.api.Test;
 /** Tests the responses of a watch stream to requests and store changes, without a network. */
 class WatcherStreamTest {
     private final WatchedStore store = new WatchedStore();
-    private final WatchTalk talk = new WatchTalk(store);
+    private final WatchDriver driver = new WatchDriver(store);
 
     @Test
-    void eachRevisionHasItsAnswerEvenWhenTheyAreAppliedTogether() {
+    void sendsOneResponsePerRevisionEvenIfAppliedTogether() {
         assertCreated(key("a"), "0@1 created");
-        assertSays();
+        assertResponses();
 
         store.apply(putting("a", "1"), putting("b", "1"), putting("a", "2"), deleting("a"));
-        assertSays("0@2 a=1", "0@4 a=2", "0@5 -a");
+        assertResponses("0@2 a=1", "0@4 a=2", "0@5 -a");
     }
 
     @Test
-    void whatOneRevisionChangesComesTogetherInTheOrderOfTheTransaction() {
+    void groupsEventsOfRevisionInTransactionOrder() {
         assertCreated(range("a", "c"), "0@1 created");
 
         store.apply(new V3Request.Txn(
                 List.of(), List.of(putting("b", "1"), putting("c", "2"), putting("a", "3")), List.of()));
-        assertSays("0@2 b=1 a=3");
+        assertResponses("0@2 b=1 a=3");
     }
 
     @Test
-    void thePastComesTogetherAndIsFollowedByTheNews() {
+    void batchesPastEventsBeforeNewOnes() {
         store.apply(putting("a", "1"), putting("a", "2"), putting("b", "1"));
         assertCreated(key("a").setStartRevision(2), "0@4 created");
-        assertSays("0@4 a=1 a=2");
+        assertResponses("0@4 a=1 a=2");
 
         store.apply(putting("a", "3"), putting("a", "4"));
-        assertSays("0@5 a=3", "0@6 a=4");
+        assertResponses("0@5 a=3", "0@6 a=4");
     }
 
     @Test
-    void theFutureIsWaitedFor() {
+    void waitsForFutureStartRevision() {
         assertCreated(key("a").setStartRevision(4), "0@1 created");
 
         store.put("a", "1");
-        assertSays();
+        assertResponses();
         store.apply(putting("a", "2"), putting("a", "3"), putting("a", "4"));
-        assertSays("0@4 a=3", "0@5 a=4");
+        assertResponses("0@4 a=3", "0@5 a=4");
     }
 
     @Test
-    void oneThatIsFarBehindCatchesUpInLargerSteps() {
+    void laggingWatcherCatchesUpInBatches() {
         assertCreated(key("a"), "0@1 created");
         store.apply(IntStream.range(0, 1500).mapToObj(i -> putting("a", "" + i)).toArray(V3Request[]::new));
 
-        assertThat(talk.rest()).extracting(WatchResponse::getEventsCount).containsExactly(1000, 500);
+        assertThat(driver.rest()).extracting(WatchResponse::getEventsCount).containsExactly(1000, 500);
     }
 
     @Test
-    void aCompactedStartEndsTheWatcher() {
+    void compactedStartRevisionCancelsWatcher() {
         store.apply(putting("a", "1"), putting("a", "2"), putting("a", "3"));
         store.apply(new V3Request.Compact(3));
 
         assertCreated(key("a").setStartRevision(2), "0@4 created");
-        assertSays("0@0 canceled compacted 3");
+        assertResponses("0@0 canceled compacted 3");
         assertCreated(key("a").setStartRevision(3), "1@4 created");
-        assertSays("1@4 a=2 a=3");
+        assertResponses("1@4 a=2 a=3");
     }
 
     @Test
-    void compactionEndsAWatcherThatHasSomethingToReadAndNoOther() {
+    void compactionCancelsOnlyWatchersWithUnreadEvents() {
         assertCreated(key("a"), "0@1 created");
         assertCreated(key("b"), "1@1 created");
         store.apply(putting("a", "1"), putting("x", "1"), putting("x", "2"));
         store.apply(new V3Request.Compact(4));
         store.put("b", "1");
 
-        assertSays("0@0 canceled compacted 4", "1@5 b=1");
+        assertResponses("0@0 canceled compacted 4", "1@5 b=1");
         store.put("a", "2");
-        assertSays();
+        assertResponses();
     }
 
     @Test
-    void refusedWatchersLeaveTheStreamAsItIs() {
+    void rejectedWatchersDoNotAffectStream() {
         assertCreated(range("b", "b"), "-1@1 created canceled: mvcc: watcher range is empty");
         assertCreated(range("b", "a"), "-1@1 created canceled: mvcc: watcher range is empty");
         assertCreated(
@@ -122,11 +122,11 @@ class WatcherStreamTest {
                 key("a").setWatchId(7), "-1@1 created canceled: mvcc: duplicate watch ID provided on the WatchStream");
 
         store.put("a", "1");
-        assertSays("7@2 a=1");
+        assertResponses("7@2 a=1");
     }
 
     @Test
-    void whoMayNotReadAllOfTheKeysIsRefused() {
+    void requiresReadPermissionOnWholeRange() {
         KeyRange a = KeyRange.of(ByteString.of("a"));
         for (V3AuthChange command : List.of(
                 new V3AuthChange.AddUser("root", Optional.empty()),
@@ -136,12 +136,12 @@ class WatcherStreamTest {
                 new V3AuthChange.GrantPermission("reader", new V3Permission(V3Permission.Type.READ, a)),
                 new V3AuthChange.GrantRole("alice", "reader"),
                 new V3AuthChange.Enable())) {
-            var _ = store.consensus.propose(new Command.OfV3Auth(command, new Caller.Member(), Instant.EPOCH));
+            var _ = store.consensus.propose(new Command.ChangeV3Auth(command, new Caller.Member(), Instant.EPOCH));
         }
         assertCreated(
                 key("a"),
                 "-1@1 created canceled: rpc error: code = InvalidArgument desc = etcdserver: user name is empty");
-        talk.user = Optional.of("alice");
+        driver.user = Optional.of("alice");
         assertCreated(
                 range("a", "b"),
                 "-1@1 created canceled: rpc error: code = PermissionDenied desc = etcdserver: permission denied");
@@ -149,47 +149,47 @@ class WatcherStreamTest {
     }
 
     @Test
-    void theMemberHasNoMoreWatchersThanItsLimit() {
+    void enforcesWatcherLimit() {
         for (int i = 1; i < StoreFeed.MAX_WATCHERS; i++) {
-            talk.create(key("k" + i));
+            driver.create(key("k" + i));
         }
-        WatchTalk other = new WatchTalk(store);
+        WatchDriver other = new WatchDriver(store);
         assertThat(other.create(key("a")).getCanceled()).isFalse();
         assertThat(other.create(key("a")).getCancelReason()).isEqualTo("etcdserver: too many requests");
 
-        talk.stream.close();
+        driver.stream.close();
         assertThat(other.create(key("a")).getCanceled()).isFalse();
     }
 
     @Test
-    void freeIdsAreGivenFromZeroUp() {
+    void assignsFreeIdsStartingAtZero() {
         assertCreated(key("a"), "0@1 created");
         assertCreated(key("a").setWatchId(1), "1@1 created");
         assertCreated(key("a"), "2@1 created");
     }
 
     @Test
-    void anEmptyKeyStandsForTheLowestOne() {
+    void emptyKeyMeansLowestKey() {
         assertCreated(key(""), "0@1 created");
         assertCreated(range("", "\0"), "1@1 created");
         assertCreated(range("b", "\0"), "2@1 created");
 
         store.apply(putting("a", "1"), putting("\0", "2"), putting("c", "3"));
-        assertSays("0@3 \0=2", "1@2 a=1", "1@3 \0=2", "1@4 c=3", "2@4 c=3");
+        assertResponses("0@3 \0=2", "1@2 a=1", "1@3 \0=2", "1@4 c=3", "2@4 c=3");
     }
 
     @Test
-    void aCanceledWatcherSaysNoMore() {
+    void canceledWatcherSendsNothing() {
         assertCreated(key("a"), "0@1 created");
         store.put("a", "1");
-        assertThat(WatchTalk.inShort(talk.answered(cancel(0)))).isEqualTo("0@2 canceled");
+        assertThat(WatchDriver.summary(driver.exchange(cancel(0)))).isEqualTo("0@2 canceled");
         store.put("a", "2");
-        assertSays();
+        assertResponses();
 
-        talk.send(cancel(0));
-        assertSays();
-        talk.send(WatchRequest.getDefaultInstance());
-        assertSays();
+        driver.send(cancel(0));
+        assertResponses();
+        driver.send(WatchRequest.getDefaultInstance());
+        assertResponses();
     }
 
     @Test
@@ -198,134 +198,134 @@ class WatcherStreamTest {
         assertCreated(key("a").addFilters(FilterType.NODELETE), "1@1 created");
 
         store.apply(putting("a", "1"), deleting("a"), putting("a", "2"));
-        assertSays("0@3 -a", "1@2 a=1", "1@4 a=2");
+        assertResponses("0@3 -a", "1@2 a=1", "1@4 a=2");
     }
 
     @Test
-    void thePairBeforeComesWhereItIsWantedAndThere() {
+    void includesPrevKvIfRequestedAndPresent() {
         store.put("a", "0");
         assertCreated(key("a").setPrevKv(true), "0@2 created");
         store.apply(putting("a", "1"), deleting("a"), putting("a", "2"));
-        assertSays("0@3 a=1<0", "0@4 -a<1", "0@5 a=2");
+        assertResponses("0@3 a=1<0", "0@4 -a<1", "0@5 a=2");
 
         store.apply(new V3Request.Compact(4));
         assertCreated(key("a").setPrevKv(true).setStartRevision(4), "1@5 created");
-        assertSays("1@5 -a a=2");
+        assertResponses("1@5 -a a=2");
     }
 
     @Test
-    void partsOfALongAnswerFollowEachOther() {
+    void sendsFragmentsConsecutively() {
         String value = "x".repeat(700_000);
         List<String> keys = List.of("a", "b", "c", "d");
         keys.forEach(key -> store.put(key, value));
         assertCreated(range("a", "z").setStartRevision(2).setFragment(true), "0@5 created");
         assertCreated(key("e"), "1@5 created");
 
-        WatchResponse first = talk.next().orElseThrow();
+        WatchResponse first = driver.next().orElseThrow();
         store.put("e", "1");
         store.apply(new V3Request.Compact(6));
-        assertThat(talk.stream.takesRequests()).isFalse();
-        WatchResponse second = talk.next().orElseThrow();
+        assertThat(driver.stream.acceptsRequests()).isFalse();
+        WatchResponse second = driver.next().orElseThrow();
 
         assertThat(first.getFragment()).isTrue();
         assertThat(second.getFragment()).isFalse();
         assertThat(List.of(first, second))
                 .allMatch(part -> part.getEventsCount() == 2 && part.getHeader().getRevision() == 5);
-        assertSays("0@6 e=1", "1@6 e=1");
+        assertResponses("0@6 e=1", "1@6 e=1");
     }
 
     @Test
-    void progressIsToldWhenAllWatchersHaveComeThatFar() {
+    void sendsProgressOnceAllWatchersHaveCaughtUp() {
         assertCreated(key("a"), "0@1 created");
         assertCreated(range("a", "c"), "1@1 created");
-        assertThat(WatchTalk.inShort(talk.answered(progress()))).isEqualTo("-1@1");
+        assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("-1@1");
 
         store.apply(putting("a", "1"), putting("b", "1"), putting("c", "1"));
-        talk.send(progress());
-        List<WatchResponse> answers = talk.rest();
-        assertThat(answers)
-                .extracting(WatchTalk::inShort)
+        driver.send(progress());
+        List<WatchResponse> responses = driver.rest();
+        assertThat(responses)
+                .extracting(WatchDriver::summary)
                 .containsExactlyInAnyOrder("0@2 a=1", "1@2 a=1", "1@3 b=1", "-1@4")
                 .endsWith("-1@4");
     }
 
     @Test
-    void progressIsToldToABusyStreamToo() {
+    void sendsProgressNotificationsOnBusyStreams() {
         assertCreated(key("a"), "0@1 created");
         store.apply(putting("a", "1"), putting("a", "2"));
-        assertThat(WatchTalk.inShort(talk.answered(progress()))).isEqualTo("0@2 a=1");
+        assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("0@2 a=1");
         store.apply(putting("a", "3"), putting("a", "4"));
 
-        assertThat(talk.rest()).extracting(WatchTalk::inShort).containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
+        assertThat(driver.rest()).extracting(WatchDriver::summary).containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
     }
 
     @Test
-    void silentWatchersNotifyOfProgressWhenTheyShall() throws Exception {
-        WatchTalk notified = new WatchTalk(store, Duration.ofMillis(1));
+    void idleWatchersSendProgressIfRequested() throws Exception {
+        WatchDriver notified = new WatchDriver(store, Duration.ofMillis(1));
         notified.create(key("a"));
         notified.create(key("b").setProgressNotify(true));
         store.put("x", "1");
 
         assertThat(notified.wakeUps.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(WatchTalk.inShort(notified.next().orElseThrow())).isEqualTo("1@2");
+        assertThat(WatchDriver.summary(notified.next().orElseThrow())).isEqualTo("1@2");
         notified.stream.close();
     }
 
     @Test
-    void watchersGoOnByRevisionWhenASnapshotTakesThePlaceOfTheState() {
+    void watchersResumeByRevisionAfterSnapshotInstall() {
         assertCreated(key("a"), "0@1 created");
         store.put("a", "1");
-        assertSays("0@2 a=1");
+        assertResponses("0@2 a=1");
         WatchedStore leader = new WatchedStore();
         leader.apply(putting("a", "1"), putting("a", "2"), putting("b", "1"), putting("a", "3"));
         State snapshot = leader.consensus.applied().state();
-        talk.wakeUps.drainPermits();
+        driver.wakeUps.drainPermits();
         store.consensus.replaceWith(snapshot);
 
-        assertThat(talk.wakeUps.availablePermits()).isEqualTo(1);
-        assertSays("0@3 a=2", "0@5 a=3");
+        assertThat(driver.wakeUps.availablePermits()).isEqualTo(1);
+        assertResponses("0@3 a=2", "0@5 a=3");
 
         leader.apply(putting("b", "1"), putting("b", "2"), new V3Request.Compact(7));
         store.consensus.replaceWith(leader.consensus.applied().state());
-        assertSays("0@0 canceled compacted 7");
+        assertResponses("0@0 canceled compacted 7");
     }
 
     @Test
-    void otherKeysWakeNobody() {
+    void unwatchedKeysCauseNoWakeUp() {
         assertCreated(key("a"), "0@1 created");
         assertCreated(range("b", "c"), "1@1 created");
-        assertSays();
-        talk.wakeUps.drainPermits();
+        assertResponses();
+        driver.wakeUps.drainPermits();
 
         store.apply(putting("aa", "1"), putting("c", "1"));
-        assertThat(talk.wakeUps.availablePermits()).isZero();
+        assertThat(driver.wakeUps.availablePermits()).isZero();
         store.apply(putting("a", "1"), putting("bb", "1"));
-        assertThat(talk.wakeUps.availablePermits()).isEqualTo(1);
+        assertThat(driver.wakeUps.availablePermits()).isEqualTo(1);
     }
 
     @Test
     void aMemberThatHasNotCaughtUpCreatesNoWatchers() throws Exception {
         Readiness readiness = new Readiness(Duration.ofSeconds(20));
-        WatchTalk early = talk(readiness);
-        early.send(WatchTalk.creation(key("a")));
+        WatchDriver early = driver(readiness);
+        early.send(WatchDriver.creation(key("a")));
         assertThat(early.next()).isEmpty();
-        assertThat(early.stream.takesRequests()).isFalse();
+        assertThat(early.stream.acceptsRequests()).isFalse();
         readiness.ready();
         assertThat(early.wakeUps.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         assertThat(early.next().orElseThrow().getCreated()).isTrue();
 
-        WatchTalk inVain = talk(new Readiness(Duration.ZERO));
-        inVain.send(WatchTalk.creation(key("a")));
-        Next<Message> next = inVain.stream.next();
+        WatchDriver neverReady = driver(new Readiness(Duration.ZERO));
+        neverReady.send(WatchDriver.creation(key("a")));
+        Next<Message> next = neverReady.stream.next();
         while (next instanceof Next.Nothing) {
-            assertThat(inVain.wakeUps.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
-            next = inVain.stream.next();
+            assertThat(neverReady.wakeUps.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+            next = neverReady.stream.next();
         }
         assertThat(next)
                 .isEqualTo(new Next.End<>(new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: request timed out")));
     }
 
-    private WatchTalk talk(Readiness readiness) {
+    private WatchDriver driver(Readiness readiness) {
         ServedMember member = store.methods.member;
         StoreFeed feed = store.methods.feed;
         ServedMember behind = new ServedMember(
@@ -336,21 +336,21 @@ class WatcherStreamTest {
                 readiness,
                 member.clock(),
                 Bcrypt.THREADS);
-        return new WatchTalk(
+        return new WatchDriver(
                 store,
                 new ServiceContext(
                         behind, feed.store(), new Callers(feed.tokens(), member.clock(), AuthSettings.DEFAULT)),
                 Duration.ofDays(1));
     }
 
-    private void assertCreated(WatchCreateRequest.Builder request, String answer) {
-        assertThat(WatchTalk.inShort(talk.create(request))).isEqualTo(answer);
+    private void assertCreated(WatchCreateRequest.Builder request, String response) {
+        assertThat(WatchDriver.summary(driver.create(request))).isEqualTo(response);
     }
 
     /** Compares the responses sorted by watch ID, because the order between watchers is unspecified. */
-    private void assertSays(String... answers) {
-        assertThat(talk.rest().stream().sorted(comparingLong(WatchResponse::getWatchId)))
-                .extracting(WatchTalk::inShort)
-                .containsExactly(answers);
+    private void assertResponses(String... responses) {
+        assertThat(driver.rest().stream().sorted(comparingLong(WatchResponse::getWatchId)))
+                .extracting(WatchDriver::summary)
+                .containsExactly(responses);
     }
 }

@@ -19,7 +19,7 @@ class LogFilesTest {
     private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
 
     /** A segment with a one-byte record whose checksum is wrong. */
-    private static final byte[] DAMAGED = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1', 1, 7, 1, 1, 1, 1};
+    private static final byte[] CORRUPT = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1', 1, 7, 1, 1, 1, 1};
 
     private static final Path SNAPSHOTS = Path.of("snapshots");
 
@@ -38,7 +38,7 @@ class LogFilesTest {
     }
 
     @Test
-    void aNewMemberHasNoneAndMissesNone() throws Exception {
+    void acceptsNewMemberWithoutSegments() throws Exception {
         assertThat(LogFiles.in(wal).all()).isEmpty();
         assertThat(LogFiles.in(wal).open()).isEmpty();
         assertThat(follow(RaftLog.INVALID_LOG_INDEX)).isFalse();
@@ -46,7 +46,7 @@ class LogFilesTest {
     }
 
     @Test
-    void theyAreInTheOrderOfTheirEntriesAndTheOpenOneIsLast() throws Exception {
+    void sortsSegmentsByIndexWithOpenSegmentLast() throws Exception {
         Path open = log("log_inprogress_1000");
         Path second = log("log_90-999");
         Path first = log("log_0-89");
@@ -57,14 +57,14 @@ class LogFilesTest {
     }
 
     @Test
-    void aLogFromTheFirstEntryOnNeedsNoSnapshot() throws Exception {
+    void completeLogNeedsNoSnapshot() throws Exception {
         log("log_0-9");
         log("log_inprogress_10");
         assertThat(follow(RaftLog.INVALID_LOG_INDEX)).isFalse();
     }
 
     @Test
-    void aLogThatGoesOnWhereTheSnapshotEndsOrBeginsBeforeThatIsLeftAsItIs() throws Exception {
+    void keepsLogThatContinuesOrOverlapsSnapshot() throws Exception {
         log("log_100-200");
         log("log_inprogress_201");
         for (long snapshotIndex : new long[] {99, 100, 150, 199, 200}) {
@@ -74,7 +74,7 @@ class LogFilesTest {
     }
 
     @Test
-    void aLogThatBeginsBehindTheSnapshotIsRefused() throws Exception {
+    void rejectsGapBetweenSnapshotAndLog() throws Exception {
         log("log_100-200");
         assertThatThrownBy(() -> follow(98))
                 .isInstanceOf(IOException.class)
@@ -85,7 +85,7 @@ class LogFilesTest {
     }
 
     @Test
-    void aLogThatBeginsLaterIsRefusedWithoutASnapshotHoweverLittleIsInIt() throws Exception {
+    void rejectsPurgedLogWithoutSnapshot() throws Exception {
         Files.createFile(current.resolve("log_inprogress_1"));
         assertThatThrownBy(() -> follow(RaftLog.INVALID_LOG_INDEX))
                 .isInstanceOf(IOException.class)
@@ -94,7 +94,7 @@ class LogFilesTest {
     }
 
     @Test
-    void aLogThatEndsBeforeTheSnapshotDoesIsDeleted() throws Exception {
+    void deletesLogThatEndsBeforeSnapshot() throws Exception {
         log("log_0-9");
         log("log_10-19");
         log("log_inprogress_20");
@@ -105,7 +105,7 @@ class LogFilesTest {
     }
 
     @Test
-    void theEntriesInTheOpenFileCount() throws Exception {
+    void countsEntriesInOpenSegment() throws Exception {
         log("log_0-9");
         ByteBuffer content = ByteBuffer.allocate(1000).put(HEADER);
         for (byte entry = 1; entry <= 3; entry++) {
@@ -120,8 +120,8 @@ class LogFilesTest {
     }
 
     @Test
-    void aDamagedLogIsLeftForRatisToRefuse() throws Exception {
-        Files.write(current.resolve("log_inprogress_0"), DAMAGED);
+    void leavesCorruptLogForRatisToReport() throws Exception {
+        Files.write(current.resolve("log_inprogress_0"), CORRUPT);
         assertThat(follow(100)).isFalse();
         assertThat(LogFiles.in(wal).all()).hasSize(1);
     }

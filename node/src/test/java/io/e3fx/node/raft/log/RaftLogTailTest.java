@@ -36,7 +36,7 @@ class RaftLogTailTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 9})
-    void anUnfinishedLastRecordIsCutOffAndAllBeforeItIsThere(int writtenBytes) throws Exception {
+    void truncatesTornRecordAndKeepsEarlierOnes(int writtenBytes) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path file = openFile();
@@ -78,7 +78,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void aMemberRepairsItsLogByItselfWhenItStarts() throws Exception {
+    void repairsLogOnStartup() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             put(openFile(), endOf(openFile()), RECORD_OF_100, RECORD_OF_100.length);
@@ -89,7 +89,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void aWholeLogIsLeftAsItIs() throws Exception {
+    void leavesIntactLogUnchanged() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             byte[] before = Files.readAllBytes(openFile());
@@ -99,7 +99,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void damageInTheMiddleIsNotMistakenForAnUnfinishedEnd() throws Exception {
+    void doesNotMistakeCorruptionForTornWrite() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path file = openFile();
@@ -114,7 +114,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void aWholeLastRecordThatIsDamagedIsNotCutOff() throws Exception {
+    void doesNotTruncateCompleteButCorruptLastRecord() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path file = openFile();
@@ -125,7 +125,7 @@ class RaftLogTailTest {
 
     /** Disks write the pages of a file in any order. */
     @Test
-    void aLastRecordWithAHoleIsCutOff() throws Exception {
+    void truncatesLastRecordWithHole() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path appliedIndex = wal(id).resolveSibling("applied-index");
@@ -147,7 +147,7 @@ class RaftLogTailTest {
 
     /** The records after the hole may have been acknowledged. */
     @Test
-    void aHoleWithWholeRecordsBehindItIsDamageAndItsPlaceIsNamed() throws Exception {
+    void reportsHoleBeforeValidRecordsAsCorruption() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();
@@ -167,7 +167,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void damageInAClosedFileIsNamed() throws Exception {
+    void reportsCorruptionInClosedSegment() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             cluster.start(id);
@@ -183,7 +183,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void entriesAreCountedUnlessTheFileIsDamaged() throws Exception {
+    void countsEntriesUnlessSegmentIsCorrupt() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();
@@ -198,7 +198,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void aMemberWhoseLogBeginsTooLateIsNotStarted() throws Exception {
+    void startupFailsIfLeadingEntriesAreMissing() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Files.move(openFile(), openFile().resolveSibling("log_inprogress_7"));
@@ -210,7 +210,7 @@ class RaftLogTailTest {
     }
 
     @Test
-    void aFolderWithoutALogNeedsNothing() throws Exception {
+    void ignoresDirectoryWithoutLog() throws Exception {
         assertThat(RaftLogTail.repair(folder)).isEmpty();
         assertThat(RaftLogTail.repair(folder.resolve("missing"))).isEmpty();
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SerialFollowerOnDiskTest {
     /** The leader resends the rejected entries, followed by newer ones. */
     @Test
-    void aMemberHasOnItsDiskWhatItAcknowledges(@TempDir Path folder) throws Exception {
+    void acknowledgesOnlySyncedEntries(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             for (long index = 0; index < 100; index += 2) {
@@ -52,7 +52,7 @@ class SerialFollowerOnDiskTest {
 
     /** If a request starts at the beginning of the log, Ratis commits one entry too many: the follower's own. */
     @Test
-    void onlyWhatTheLeaderSentIsCommitted(@TempDir Path folder) throws Exception {
+    void commitsOnlyEntriesSentByLeader(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             RaftLog log = leader.division().getRaftLog();
@@ -70,7 +70,7 @@ class SerialFollowerOnDiskTest {
     }
 
     @Test
-    void aConfigurationStaysWhenEntriesBeforeItAreSentAgain(@TempDir Path folder) throws Exception {
+    void keepsConfigurationWhenEarlierEntriesAreResent(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             List<LogEntryProto> entries =
@@ -84,7 +84,7 @@ class SerialFollowerOnDiskTest {
     }
 
     @Test
-    void aConfigurationStaysThatComesWithEntriesThatTakeThePlaceOfOthers(@TempDir Path folder) throws Exception {
+    void keepsConfigurationSentWithConflictingEntries(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(
@@ -112,7 +112,7 @@ class SerialFollowerOnDiskTest {
 
     /** Sends a late chunk from a deposed leader, and a non-final chunk. */
     @Test
-    void aSnapshotThatIsNotHereChangesNoConfiguration(@TempDir Path folder) throws Exception {
+    void incompleteSnapshotDoesNotChangeConfiguration(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(2, RaftLog.INVALID_LOG_INDEX, List.of(leader.configuration(2, 0)))
@@ -135,7 +135,7 @@ class SerialFollowerOnDiskTest {
      * its snapshot.
      */
     @Test
-    void aLogThatGoesOnBehindASnapshotNeedsNone(@TempDir Path folder) throws Exception {
+    void skipsSnapshotCoveredByLog(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(0, 1, 2, 3).get(30, SECONDS);

@@ -67,8 +67,8 @@ class SerialFollowerTest {
     private final List<Long> leaderCommits = Collections.synchronizedList(new ArrayList<>());
 
     @Test
-    void anAppendIsAnsweredAfterThoseBeforeIt() throws Exception {
-        CompletableFuture<AppendEntriesReplyProto> first = underWay();
+    void respondsToAppendsInOrder() throws Exception {
+        CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
 
@@ -81,8 +81,8 @@ class SerialFollowerTest {
     }
 
     @Test
-    void aHeartbeatWaitsForNoEntries() throws Exception {
-        underWay();
+    void heartbeatDoesNotWaitForAppends() throws Exception {
+        inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
 
@@ -94,7 +94,7 @@ class SerialFollowerTest {
     @Test
     void heartbeatCommitsNothingUntilTruncationIsSynced() throws Exception {
         existing = TermIndex.valueOf(TERM - 1, 3);
-        CompletableFuture<AppendEntriesReplyProto> truncation = underWay();
+        CompletableFuture<AppendEntriesReplyProto> truncation = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
@@ -113,7 +113,7 @@ class SerialFollowerTest {
 
     @Test
     void anEntryThatWasNotWrittenIsNotAcknowledgedWhenItIsSentAgain() throws Exception {
-        CompletableFuture<AppendEntriesReplyProto> first = underWay();
+        CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
 
@@ -125,7 +125,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void aVoteIsNotGivenInTheMiddleOfAnAppend() throws Exception {
+    void doesNotVoteDuringAppend() throws Exception {
         isHeld = true;
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
@@ -142,34 +142,34 @@ class SerialFollowerTest {
     }
 
     @Test
-    void aVoteIsGivenWhenItIsOnTheDisk() throws Exception {
-        RequestVoteRequestProto question = question();
-        RequestVoteRequestProto before = question.toBuilder().setPreVote(true).build();
+    void grantsVoteOnlyAfterSync() throws Exception {
+        RequestVoteRequestProto voteRequest = voteRequest();
+        RequestVoteRequestProto before = voteRequest.toBuilder().setPreVote(true).build();
         RaftServer follower = new SerialFollower(ratis());
 
         termsFolder = Path.of("does not exist");
-        assertThat(follower.requestVote(question)).isSameAs(vote);
+        assertThat(follower.requestVote(voteRequest)).isSameAs(vote);
         vote = RequestVoteReplyProto.newBuilder()
                 .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(true))
                 .build();
-        assertThatThrownBy(() -> follower.requestVote(question)).isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> follower.requestVote(voteRequest)).isInstanceOf(NoSuchFileException.class);
         assertThat(follower.requestVote(before)).isSameAs(vote);
 
         termsFolder = Path.of(".");
-        assertThat(follower.requestVote(question)).isSameAs(vote);
+        assertThat(follower.requestVote(voteRequest)).isSameAs(vote);
     }
 
     /** While a truncation is pending, the log wrongly counts the replacement entries as synced. */
     @Test
-    void whoAsksForVotesHasItsLogAndItsOwnVoteOnTheDisk() throws Exception {
+    void syncsLogAndOwnVoteBeforeCampaigning() throws Exception {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
         SerialFollower candidate = new SerialFollower(ratis());
         CompletableFuture<AppendEntriesReplyProto> append = candidate.appendEntriesAsync(entries(7));
-        RequestVoteRequestProto question = question();
+        RequestVoteRequestProto voteRequest = voteRequest();
 
         CompletableFuture<Void> prepared =
-                CompletableFuture.runAsync(() -> prepare(candidate, question), Thread.ofVirtual()::start);
+                CompletableFuture.runAsync(() -> prepare(candidate, voteRequest), Thread.ofVirtual()::start);
         assertThat(prepared).isNotDone();
 
         flushed.set(7);
@@ -177,19 +177,19 @@ class SerialFollowerTest {
         assertThat(append).isCompleted();
 
         termsFolder = Path.of("does not exist");
-        assertThatThrownBy(() -> candidate.prepareElection(question)).isInstanceOf(NoSuchFileException.class);
-        candidate.prepareElection(question.toBuilder().setPreVote(true).build());
+        assertThatThrownBy(() -> candidate.prepareElection(voteRequest)).isInstanceOf(NoSuchFileException.class);
+        candidate.prepareElection(voteRequest.toBuilder().setPreVote(true).build());
     }
 
     /**
      * When a candidate learns of a leader, the thread that appends the leader's entries waits for the candidacy to end.
      */
     @Test
-    void whoStandsForNoElectionAnyMoreWaitsForNoDisk() throws Exception {
-        underWay();
+    void stopsWaitingForSyncWhenCandidacyEnds() throws Exception {
+        inFlight();
         SerialFollower candidate = new SerialFollower(ratis());
         candidate.appendEntriesAsync(entries(7));
-        RequestVoteRequestProto before = question().toBuilder().setPreVote(true).build();
+        RequestVoteRequestProto before = voteRequest().toBuilder().setPreVote(true).build();
         CompletableFuture<Void> prepared =
                 CompletableFuture.runAsync(() -> prepare(candidate, before), Thread.ofVirtual()::start);
         assertThat(prepared).isNotDone();
@@ -203,38 +203,38 @@ class SerialFollowerTest {
     }
 
     @Test
-    void whoseLogDoesNotReachTheDiskAsksForNoVotes() throws Exception {
-        underWay();
+    void doesNotCampaignIfLogSyncTimesOut() throws Exception {
+        inFlight();
         SerialFollower candidate = new SerialFollower(ratis(), Duration.ofMillis(20));
         candidate.appendEntriesAsync(entries(7));
 
-        assertThatThrownBy(() -> candidate.prepareElection(question())).hasMessage("the log is not synced to disk");
+        assertThatThrownBy(() -> candidate.prepareElection(voteRequest())).hasMessage("the log is not synced to disk");
     }
 
-    private static RequestVoteRequestProto question() {
+    private static RequestVoteRequestProto voteRequest() {
         return RequestVoteRequestProto.newBuilder()
                 .setServerRequest(someHeader())
                 .build();
     }
 
-    private static void prepare(SerialFollower candidate, RequestVoteRequestProto question) {
+    private static void prepare(SerialFollower candidate, RequestVoteRequestProto voteRequest) {
         try {
-            candidate.prepareElection(question);
+            candidate.prepareElection(voteRequest);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     @Test
-    void anEntryIsAcknowledgedWhenItIsOnTheDisk() throws Exception {
+    void acknowledgesEntryAfterSync() throws Exception {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
 
-        CompletableFuture<AppendEntriesReplyProto> answer = new SerialFollower(ratis()).appendEntriesAsync(entries(7));
-        assertThat(answer).isNotDone();
+        CompletableFuture<AppendEntriesReplyProto> response = new SerialFollower(ratis()).appendEntriesAsync(entries(7));
+        assertThat(response).isNotDone();
 
         flushed.set(7);
-        assertThat(answer.get(30, SECONDS)).isSameAs(REPLY);
+        assertThat(response.get(30, SECONDS)).isSameAs(REPLY);
     }
 
     @Test
@@ -251,25 +251,25 @@ class SerialFollowerTest {
     }
 
     @Test
-    void aRefusalWaitsForNoDisk() throws Exception {
-        AppendEntriesReplyProto refusal = refusal(3, 2);
+    void rejectionDoesNotWaitForSync() throws Exception {
+        AppendEntriesReplyProto rejection = rejection(3, 2);
         flushed.set(6);
-        appends.add(CompletableFuture.completedFuture(refusal));
+        appends.add(CompletableFuture.completedFuture(rejection));
 
-        assertThat(new SerialFollower(ratis()).appendEntriesAsync(entries(7))).isCompletedWithValue(refusal);
+        assertThat(new SerialFollower(ratis()).appendEntriesAsync(entries(7))).isCompletedWithValue(rejection);
     }
 
     @Test
-    void whatIsCommittedIsNotAskedForAgain() throws Exception {
-        appends.add(CompletableFuture.completedFuture(refusal(0, 299)));
-        appends.add(CompletableFuture.completedFuture(refusal(310, 299)));
+    void doesNotRequestCommittedEntriesAgain() throws Exception {
+        appends.add(CompletableFuture.completedFuture(rejection(0, 299)));
+        appends.add(CompletableFuture.completedFuture(rejection(310, 299)));
         RaftServer follower = new SerialFollower(ratis());
 
-        assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(refusal(300, 299));
-        assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(refusal(310, 299));
+        assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(rejection(300, 299));
+        assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(rejection(310, 299));
     }
 
-    private static AppendEntriesReplyProto refusal(long nextIndex, long followerCommit) {
+    private static AppendEntriesReplyProto rejection(long nextIndex, long followerCommit) {
         return AppendEntriesReplyProto.newBuilder()
                 .setResult(AppendResult.INCONSISTENCY)
                 .setNextIndex(nextIndex)
@@ -279,8 +279,8 @@ class SerialFollowerTest {
 
     /** Ratis drops the pending appends without a response. */
     @Test
-    void aSnapshotEndsWhatWaitsForTheLogThatItReplaces() throws Exception {
-        underWay();
+    void installedSnapshotFailsPendingAppends() throws Exception {
+        inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
         CompletableFuture<AppendEntriesReplyProto> dropped = follower.appendEntriesAsync(entries(3));
@@ -295,8 +295,8 @@ class SerialFollowerTest {
 
     /** The log is unchanged, so pending appends must keep waiting. */
     @Test
-    void aSnapshotThatIsNotTakenEndsNothing() throws Exception {
-        CompletableFuture<AppendEntriesReplyProto> first = underWay();
+    void rejectedSnapshotLeavesAppendsPending() throws Exception {
+        CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         installed = InstallSnapshotResult.ALREADY_INSTALLED;
         RaftServer follower = new SerialFollower(ratis());
         CompletableFuture<AppendEntriesReplyProto> kept = follower.appendEntriesAsync(entries(3));
@@ -318,7 +318,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void whatRatisThrowsIsThrownAsItIs() {
+    void propagatesRatisExceptions() {
         RaftServer follower = new SerialFollower(ratis());
 
         assertThatThrownBy(() -> follower.appendEntries(null))
@@ -345,7 +345,7 @@ class SerialFollowerTest {
         }
     }
 
-    private CompletableFuture<AppendEntriesReplyProto> underWay() {
+    private CompletableFuture<AppendEntriesReplyProto> inFlight() {
         CompletableFuture<AppendEntriesReplyProto> append = new CompletableFuture<>();
         appends.add(append);
         return append;
@@ -374,7 +374,7 @@ class SerialFollowerTest {
     }
 
     private RaftServer ratis() {
-        return stand(RaftServer.class, method -> switch (method) {
+        return stub(RaftServer.class, method -> switch (method) {
             case "appendEntriesAsync" -> {
                 taken.add("append begins");
                 if (isHeld) {
@@ -389,38 +389,38 @@ class SerialFollowerTest {
             }
             case "installSnapshot" ->
                 InstallSnapshotReplyProto.newBuilder().setResult(installed).build();
-            case "getDivision" -> stand(RaftServer.Division.class, this::ofDivision);
+            case "getDivision" -> stub(RaftServer.Division.class, this::ofDivision);
             default -> throw new IOException(method + " refused");
         });
     }
 
     private Object ofDivision(String method) {
         return switch (method) {
-            case "getRaftConf" -> stand(RaftConfiguration.class, _ -> RaftLog.INVALID_LOG_INDEX);
+            case "getRaftConf" -> stub(RaftConfiguration.class, _ -> RaftLog.INVALID_LOG_INDEX);
             case "getInfo" ->
-                stand(
+                stub(
                         DivisionInfo.class,
-                        asked -> asked.equals("isCandidate") ? (Object) isCandidate : (Object) (long) TERM);
+                        requested -> requested.equals("isCandidate") ? (Object) isCandidate : (Object) (long) TERM);
             case "getRaftStorage" ->
-                stand(RaftStorage.class, _ -> stand(RaftStorageDirectory.class, _ -> termsFolder.toFile()));
-            default -> stand(RaftLog.class, asked -> asked.equals("getTermIndex") ? existing : flushed.get());
+                stub(RaftStorage.class, _ -> stub(RaftStorageDirectory.class, _ -> termsFolder.toFile()));
+            default -> stub(RaftLog.class, requested -> requested.equals("getTermIndex") ? existing : flushed.get());
         };
     }
 
     /** Creates a proxy for a Ratis interface that dispatches on the method name. */
-    private <T> T stand(Class<T> type, Answers answers) {
+    private <T> T stub(Class<T> type, Responses responses) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     if (arguments != null && arguments[0] instanceof AppendEntriesRequestProto append) {
                         leaderCommits.add(append.getLeaderCommit());
                     }
-                    return answers.answer(method.getName());
+                    return responses.response(method.getName());
                 }));
     }
 
     @FunctionalInterface
-    private interface Answers {
+    private interface Responses {
         @Nullable
-        Object answer(String method) throws Exception;
+        Object response(String method) throws Exception;
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotFilesTest {
     private static final State STATE =
-            State.founding(Membership.founding(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
+            State.initial(Membership.initial(Map.of("a", List.of(new MemberUrl("http://h:1"))), "t"));
 
     private static final Heap HEAP = new Heap(1 << 30);
 
@@ -41,14 +41,14 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void aNewMemberHasNone() throws Exception {
+    void newMemberHasNoSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         assertThat(files.readNewest(HEAP)).isEmpty();
         assertThat(files.getLatestSnapshot()).isNull();
     }
 
     @Test
-    void whatIsWrittenIsRead() throws Exception {
+    void roundTrips() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(3, 17));
         assertThat(files.readNewest(HEAP)).contains(at(3, 17));
@@ -59,7 +59,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void theNewestIsTheOneWithTheHighestIndexWhateverTheOrderOfWriting() throws Exception {
+    void selectsHighestIndexRegardlessOfWriteOrder() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(2, 300));
         files.write(at(2, 20));
@@ -69,7 +69,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void theNewestAreKept() throws Exception {
+    void retainsNewestSnapshots() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         for (int raftIndex : List.of(9, 10, 11, 255, 256)) {
             files.write(at(1, raftIndex));
@@ -80,7 +80,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void oneCanBeKeptAloneAndNoneCannot() throws Exception {
+    void requiresRetentionOfAtLeastOne() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 1);
         files.write(at(1, 1));
         files.write(at(1, 2));
@@ -89,7 +89,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void allAreKeptWhereNoLimitIsNear() throws Exception {
+    void retainsAllSnapshotsBelowLimit() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, Integer.MAX_VALUE);
         for (int raftIndex = 1; raftIndex <= 10; raftIndex++) {
             files.write(at(1, raftIndex));
@@ -98,7 +98,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void oneMoreWithTheSameIndexTakesThePlaceOfTheFirst() throws Exception {
+    void replacesSnapshotWithSameIndex() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 5));
         files.write(at(1, 5));
@@ -114,7 +114,7 @@ class SnapshotFilesTest {
                 "000000000000000G-0000000000000009.snap",
                 "notes.txt"
             })
-    void filesOfOtherNamesAreNeitherReadNorRemoved(String name) throws Exception {
+    void ignoresUnrelatedFiles(String name) throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         Files.createFile(folder.resolve(name));
         assertThat(files.readNewest(HEAP)).isEmpty();
@@ -126,7 +126,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void anUnfinishedOneIsNoSnapshotAndIsClearedAwayAtTheNextStart() throws Exception {
+    void ignoresIncompleteSnapshotAndDeletesItOnStartup() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 4));
         Path half = files.getTmpDir().toPath().resolve("0000000000000001-0000000000000008.snap");
@@ -137,49 +137,49 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void theUnfinishedAreOnTheSameDiskBesideTheOthers() throws Exception {
+    void keepsTemporaryFilesNextToSnapshotDirectory() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         assertThat(files.getTmpDir().toPath().getParent()).isEqualTo(folder.getParent());
         assertThat(files.getSnapshotDir().toPath()).isEqualTo(folder);
     }
 
     @Test
-    void aDamagedNewestIsNamedAndNoOlderOneTakesItsPlace() throws Exception {
+    void reportsCorruptSnapshotWithoutFallback() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 1));
         files.write(at(1, 2));
         Path newest = folder.resolve("0000000000000001-0000000000000002.snap");
         byte[] bytes = Files.readAllBytes(newest);
         for (int position : new int[] {0, 12, bytes.length / 2, bytes.length - 1}) {
-            byte[] damaged = bytes.clone();
-            damaged[position] ^= 0x40;
-            Files.write(newest, damaged);
-            assertDamaged(files, newest);
+            byte[] corrupt = bytes.clone();
+            corrupt[position] ^= 0x40;
+            Files.write(newest, corrupt);
+            assertCorrupt(files, newest);
         }
     }
 
     @Test
-    void aNewestThatWasCutOffIsNamed() throws Exception {
+    void reportsTruncatedSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 2));
         Path newest = folder.resolve("0000000000000001-0000000000000002.snap");
         byte[] bytes = Files.readAllBytes(newest);
         for (int length : new int[] {0, 5, bytes.length / 2, bytes.length - 1}) {
             Files.write(newest, Arrays.copyOf(bytes, length));
-            assertDamaged(files, newest);
+            assertCorrupt(files, newest);
         }
     }
 
     @Test
-    void aFolderInThePlaceOfTheNewestIsNamed() throws Exception {
+    void reportsDirectoryInPlaceOfSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         Path newest = folder.resolve("0000000000000001-0000000000000002.snap");
         Files.createDirectory(newest);
-        assertDamaged(files, newest);
+        assertCorrupt(files, newest);
     }
 
     @Test
-    void aFolderThatIsMissingAtTheStartIsMadeAgain() throws Exception {
+    void recreatesMissingDirectoryOnStartup() throws Exception {
         Files.delete(new SnapshotFiles(folder, 2).getSnapshotDir().toPath());
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 2));
@@ -187,7 +187,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void whileALeadersSnapshotTakesThePlaceOfOursNoneIsWrittenThere() throws Exception {
+    void writeFailsWhileLeaderSnapshotIsInstalled() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         Path unfinished = files.getTmpDir().toPath();
         Files.move(folder, aside("20260101-000000_000"));
@@ -199,12 +199,12 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void aLeadersSnapshotThatTookThePlaceOfOursIsTheNewest() throws Exception {
+    void installedLeaderSnapshotBecomesNewest() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 2));
         assertThat(files.readNewest(HEAP)).contains(at(1, 2));
         Path transfer = transfer(files, "snapshot-1", at(2, 9));
-        files.forceArrived();
+        files.syncReceived();
         Files.move(folder, aside("20260101-000000_000"));
         Files.move(transfer, folder);
         assertThat(files.getLatestSnapshot().getTermIndex()).isEqualTo(TermIndex.valueOf(2, 9));
@@ -213,7 +213,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void oursAreBackAfterAKillBetweenTheTwoRenames() throws Exception {
+    void restoresLocalSnapshotAfterCrashBetweenRenames() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 2));
         files.write(at(1, 3));
@@ -224,7 +224,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void oursThatAreLeftBesideTheLeadersAreClearedAwayAtTheNextStart() throws Exception {
+    void deletesSupersededLocalSnapshotsOnStartup() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         files.write(at(1, 3));
         Path transfer = transfer(files, "snapshot-1", at(2, 9));
@@ -237,7 +237,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void transfersThatBrokeOffAreDeletedAndNothingElse() throws Exception {
+    void deletesOnlyAbortedTransfers() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         transfer(files, "snapshot-1", at(2, 9));
         transfer(files, "snapshot-2", at(2, 9));
@@ -250,7 +250,7 @@ class SnapshotFilesTest {
 
     /** Ratis's log appenders query the newest snapshot on every iteration. */
     @Test
-    void theNewestIsKnownWithoutALookAtTheFolder() throws Exception {
+    void cachesNewestSnapshot() throws Exception {
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         assertThat(files.readNewest(HEAP)).isEmpty();
         files.write(at(1, 2));
@@ -259,7 +259,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void aTransferThatBrokeOffIsClearedAwayAtTheNextStart() throws Exception {
+    void deletesAbortedTransferOnStartup() throws Exception {
         Path transfer = transfer(new SnapshotFiles(folder, 2), "snapshot-1", at(2, 9));
         SnapshotFiles files = new SnapshotFiles(folder, 2);
         assertThat(transfer).doesNotExist();
@@ -279,7 +279,7 @@ class SnapshotFilesTest {
         return folder.resolveSibling(folder.getFileName() + ".tmp" + date);
     }
 
-    private static void assertDamaged(SnapshotFiles files, Path newest) {
+    private static void assertCorrupt(SnapshotFiles files, Path newest) {
         assertThatThrownBy(() -> files.readNewest(HEAP))
                 .isInstanceOf(CorruptDataException.class)
                 .hasMessageStartingWith("snapshot " + newest + ": ");

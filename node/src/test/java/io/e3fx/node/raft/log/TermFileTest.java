@@ -24,7 +24,7 @@ class TermFileTest {
     Path folder;
 
     @Test
-    void aMemberForgetsNoTermThatItsLogIsFrom() throws Exception {
+    void restoresTermFromLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             write("term=1", "votedFor=" + OTHER);
@@ -36,7 +36,7 @@ class TermFileTest {
     }
 
     @Test
-    void aMemberForgetsNoTermThatItsSnapshotIsFrom() throws Exception {
+    void restoresTermFromSnapshot() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 1)) {
             MemberId id = threeTerms(cluster);
             Path log = file().resolveSibling(".");
@@ -57,7 +57,7 @@ class TermFileTest {
     }
 
     @Test
-    void inATermThatItTakesUpItVotesForNobodyElse() throws Exception {
+    void votesForItselfInRestoredTerm() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());
@@ -74,7 +74,7 @@ class TermFileTest {
     }
 
     @Test
-    void whatIsNotOlderOrCannotBeReadIsLeftAsItIs() throws Exception {
+    void leavesCurrentOrUnreadableFileUnchanged() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());

@@ -14,55 +14,55 @@ class ElectionGateTest {
     private static final MemberId SELF = new MemberId(1);
     private static final MemberId OTHER = new MemberId(2);
 
-    private final List<Position> told = new ArrayList<>();
+    private final List<Position> positions = new ArrayList<>();
     private VoterConfiguration configuration = configuration(true, SELF, OTHER);
     private boolean isFromLog;
-    private boolean isRefusing;
+    private boolean isRejecting;
 
     @Test
-    void aFounderMayStandFromTheBeginningWithoutBeingTold() {
+    void initialMemberCampaignsWithoutInvitation() {
         ElectionGate gate = gate(Position.OPEN);
         gate.tick();
         configuration = configuration(false, SELF, OTHER);
         gate.tick();
-        assertThat(told).isEmpty();
+        assertThat(positions).isEmpty();
     }
 
     @Test
-    void oneThatJoinsMayStandOnceItsLogMakesItAVoter() {
+    void joiningMemberCampaignsOnceLogMakesItVoter() {
         configuration = configuration(false, SELF, OTHER);
         ElectionGate gate = gate(Position.CLOSED);
         gate.tick();
-        assertThat(told).containsExactly(Position.CLOSED);
+        assertThat(positions).containsExactly(Position.CLOSED);
         isFromLog = true;
         configuration = configuration(true, OTHER);
         gate.tick();
-        assertThat(told).containsExactly(Position.CLOSED);
+        assertThat(positions).containsExactly(Position.CLOSED);
         configuration = configuration(false, SELF, OTHER);
         gate.tick();
         gate.tick();
-        assertThat(told).containsExactly(Position.CLOSED, Position.OPEN);
+        assertThat(positions).containsExactly(Position.CLOSED, Position.OPEN);
     }
 
     @Test
-    void oneThatIsBeingRemovedDoesNotStandAnyMore() {
+    void memberBeingRemovedStopsCampaigning() {
         ElectionGate gate = gate(Position.OPEN);
         configuration = configuration(false, OTHER);
         gate.tick();
-        assertThat(told).containsExactly(Position.CLOSED);
+        assertThat(positions).containsExactly(Position.CLOSED);
     }
 
     @Test
-    void itIsToldAgainUntilRatisTakesIt() {
-        isRefusing = true;
+    void retriesUntilRatisAcceptsChange() {
+        isRejecting = true;
         ElectionGate gate = gate(Position.CLOSED);
         configuration = configuration(true, OTHER);
         gate.tick();
         gate.tick();
-        isRefusing = false;
+        isRejecting = false;
         gate.tick();
         gate.tick();
-        assertThat(told).containsExactly(Position.CLOSED, Position.CLOSED, Position.CLOSED);
+        assertThat(positions).containsExactly(Position.CLOSED, Position.CLOSED, Position.CLOSED);
     }
 
     private ElectionGate gate(Position first) {
@@ -81,8 +81,8 @@ class ElectionGateTest {
 
                     @Override
                     public CompletableFuture<Void> setElections(Position position) {
-                        told.add(position);
-                        return isRefusing
+                        positions.add(position);
+                        return isRejecting
                                 ? CompletableFuture.failedFuture(new IllegalStateException("not running yet"))
                                 : CompletableFuture.completedFuture(null);
                     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.machine.Applied;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KnownMembersTest {
-    private static final Founders FOUNDERS = new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
-    private static final MemberId A = FOUNDERS.membership().members().getFirst().id();
+    private static final InitialMembers INITIAL_MEMBERS = new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
+    private static final MemberId A = INITIAL_MEMBERS.membership().members().getFirst().id();
     private static final DataId FIRST = new DataId(1);
     private static final DataId SECOND = new DataId(2);
 
@@ -30,50 +30,50 @@ class KnownMembersTest {
     private Path folder;
 
     @Test
-    void whoWasMetIsOnTheDiskAtOnce() throws IOException {
-        known().meet(A, FIRST);
+    void persistsDirectoryIdImmediately() throws IOException {
+        known().recordDataId(A, FIRST);
         assertThat(known().dataOf(A)).contains(FIRST);
-        assertThat(known().newest().met()).containsExactly(Map.entry(A, FIRST));
+        assertThat(known().newest().seenDataIds()).containsExactly(Map.entry(A, FIRST));
     }
 
     @Test
-    void theFirstDirectoryThatWasMetCounts() throws IOException {
+    void keepsFirstDirectoryId() throws IOException {
         KnownMembers known = known();
-        known.meet(A, FIRST);
-        known.meet(A, SECOND);
+        known.recordDataId(A, FIRST);
+        known.recordDataId(A, SECOND);
         assertThat(known.dataOf(A)).contains(FIRST);
     }
 
     @Test
-    void whatTheClusterHasOnRecordCountsMore() throws IOException {
+    void registeredDirectoryIdTakesPrecedence() throws IOException {
         KnownMembers known = known();
-        known.meet(A, FIRST);
-        State state = State.founding(FOUNDERS.membership())
+        known.recordDataId(A, FIRST);
+        State state = State.initial(INITIAL_MEMBERS.membership())
                 .apply(new Command.AdmitMember(A, SECOND, RaftCluster.NOW))
                 .next();
         known.learn(new Applied(state, 5, 1));
         assertThat(known.dataOf(A)).contains(SECOND);
-        assertThat(known.isToBeMet(A)).isFalse();
+        assertThat(known.needsDataId(A)).isFalse();
     }
 
     @Test
-    void onlyFoundersAreWrittenDown() throws IOException {
+    void recordsOnlyInitialMembers() throws IOException {
         KnownMembers known = known();
-        known.meet(new MemberId(77), FIRST);
-        assertThat(known.newest().met()).isEmpty();
+        known.recordDataId(new MemberId(77), FIRST);
+        assertThat(known.newest().seenDataIds()).isEmpty();
         assertThat(folder.resolve("peers")).doesNotExist();
     }
 
     @Test
-    void whoCannotBeWrittenDownWasNotMet() throws IOException {
+    void discardsDirectoryIdIfWriteFails() throws IOException {
         KnownMembers known = known();
         Files.createDirectories(folder.resolve("peers.tmp").resolve("obstacle"));
-        assertThatThrownBy(() -> known.meet(A, FIRST)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> known.recordDataId(A, FIRST)).isInstanceOf(IOException.class);
         assertThat(known.dataOf(A)).isEmpty();
     }
 
     private KnownMembers known() throws IOException {
-        return new KnownMembers(FOUNDERS, folder.resolve("peers"), membership -> {});
+        return new KnownMembers(INITIAL_MEMBERS, folder.resolve("peers"), membership -> {});
     }
 
     private static List<MemberUrl> urls(int port) {

@@ -3,7 +3,7 @@ package io.e3fx.node.raft.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -46,42 +46,42 @@ class MembershipRequestsTest {
     void aHealthyClusterOfOneOrThreeGrows() {
         for (int members : new int[] {1, 3}) {
             FakeConsensus consensus = healthy(members);
-            assertNoted(strict(consensus).request(add(NEW)));
+            assertAccepted(strict(consensus).request(add(NEW)));
         }
     }
 
     @Test
-    void beforeAllAreConnectedForFiveSecondsNobodyIsAdded() {
+    void rejectsAddUntilAllAreConnectedForFiveSeconds() {
         FakeConsensus consensus = healthy(3);
         connections.since.put(consensus.id(2), HEALTH.minusMillis(1));
-        assertRefused(strict(consensus).request(add(NEW)), UNHEALTHY);
-        assertNoted(any(consensus).request(add(NEW)));
+        assertRejected(strict(consensus).request(add(NEW)), UNHEALTHY);
+        assertAccepted(any(consensus).request(add(NEW)));
     }
 
     @Test
-    void oneThatHasJustGoneIsNotTakenForOneThatIsThere() {
+    void detectsMemberThatHasJustStopped() {
         FakeConsensus consensus = healthy(3);
-        connections.lostWhenAsked.add(consensus.id(2));
-        assertRefused(strict(consensus).request(add(NEW)), UNHEALTHY);
+        connections.lostOnRequest.add(consensus.id(2));
+        assertRejected(strict(consensus).request(add(NEW)), UNHEALTHY);
         assertThat(consensus.applied().state().membership().member(NEW)).isEmpty();
     }
 
     @Test
-    void aSecondOneThatNeverStartedIsRefused() {
+    void rejectsSecondUnstartedMember() {
         FakeConsensus three = healthy(3);
         three.apply(add(NEW));
-        assertRefused(strict(three).request(add(new MemberId(100))), UNHEALTHY);
+        assertRejected(strict(three).request(add(new MemberId(100))), UNHEALTHY);
         FakeConsensus one = healthy(1);
         one.apply(add(NEW));
-        assertRefused(strict(one).request(add(new MemberId(100))), NOT_ENOUGH);
-        assertNoted(any(one).request(add(new MemberId(100))));
+        assertRejected(strict(one).request(add(new MemberId(100))), NOT_ENOUGH);
+        assertAccepted(any(one).request(add(new MemberId(100))));
     }
 
     @Test
-    void aLearnerIsPromotedOnceItHasCaughtUpAndRemovedWhateverTheOthersDo() {
+    void promotesCaughtUpLearnerAndRemovesLearnerUnconditionally() {
         FakeConsensus consensus = healthy(3);
-        assertNoted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), NOW)));
-        Command.OfMembers promotion = new Command.PromoteMember(NEW, NOW);
+        assertAccepted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), NOW)));
+        Command.MemberChange promotion = new Command.PromoteMember(NEW, NOW);
         Optional<Membership.Problem> notInSync = Optional.of(Membership.Problem.NO_LEARNER_IN_SYNC);
         assertThat(strict(consensus).request(promotion)).isCompletedWithValue(notInSync);
         connections.since.put(NEW, Duration.ZERO);
@@ -89,7 +89,7 @@ class MembershipRequestsTest {
         connections.applied.put(NEW, 89L);
         assertThat(strict(consensus).request(promotion)).isCompletedWithValue(notInSync);
         connections.applied.put(NEW, 90L);
-        assertNoted(strict(consensus).request(promotion));
+        assertAccepted(strict(consensus).request(promotion));
         connections.applied.put(NEW, 101L);
         assertThat(strict(consensus).request(promotion))
                 .isCompletedWithValue(Optional.of(Membership.Problem.NOT_LEARNER));
@@ -104,16 +104,16 @@ class MembershipRequestsTest {
     void limitOfLearnersIsOneUntilAllMembersKnowFormatThree() {
         FakeConsensus consensus = healthy(3);
         Optional<Membership.Problem> tooMany = Optional.of(Membership.Problem.TOO_MANY_LEARNERS);
-        Command.OfMembers second = new Command.AddLearner(new MemberId(100), urls("second"), 2, NOW);
+        Command.MemberChange second = new Command.AddLearner(new MemberId(100), urls("second"), 2, NOW);
         assertThat(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), 0, NOW)))
                 .isCompletedWithValue(tooMany);
         connections.newest = DataFormat.TWO;
-        assertNoted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), 2, NOW)));
+        assertAccepted(strict(consensus).request(new Command.AddLearner(NEW, urls("new"), 2, NOW)));
         assertThat(strict(consensus).request(second)).isCompletedWithValue(tooMany);
         assertThat(consensus.state.format()).isLessThan(DataFormat.THREE);
 
         connections.newest = DataFormat.THREE;
-        assertNoted(strict(consensus).request(second));
+        assertAccepted(strict(consensus).request(second));
         assertThat(consensus.state.format()).isEqualTo(DataFormat.THREE);
     }
 
@@ -121,27 +121,27 @@ class MembershipRequestsTest {
     void movingIsNotChecked() {
         FakeConsensus consensus = healthy(3);
         connections.since.clear();
-        assertNoted(strict(consensus).request(new Command.MoveMember(consensus.id(1), urls("n"), NOW)));
+        assertAccepted(strict(consensus).request(new Command.MoveMember(consensus.id(1), urls("n"), NOW)));
     }
 
     @Test
-    void oneThatIsAwayIsRemovedIfTheOthersAreAMajority() {
+    void removesUnreachableMemberIfQuorumRemains() {
         FakeConsensus consensus = healthy(3);
         connections.since.remove(consensus.id(1));
         assertWaiting(strict(consensus).request(remove(consensus.id(1))));
     }
 
     @Test
-    void oneThatIsThereIsNotRemovedIfTooFewAreLeft() {
+    void rejectsRemovalThatWouldLoseQuorum() {
         FakeConsensus consensus = healthy(3);
         connections.since.put(consensus.id(2), Duration.ofSeconds(1));
-        assertRefused(strict(consensus).request(remove(consensus.id(1))), UNHEALTHY);
-        assertRefused(strict(consensus).request(remove(consensus.id(0))), UNHEALTHY);
+        assertRejected(strict(consensus).request(remove(consensus.id(1))), UNHEALTHY);
+        assertRejected(strict(consensus).request(remove(consensus.id(0))), UNHEALTHY);
         assertWaiting(any(consensus).request(remove(consensus.id(1))));
     }
 
     @Test
-    void oneThatNeverStartedIsRemovedWhateverTheOthersDo() {
+    void removesUnstartedMemberUnconditionally() {
         FakeConsensus consensus = healthy(3);
         consensus.apply(add(NEW));
         assertWaiting(strict(consensus).request(remove(NEW)));
@@ -150,44 +150,44 @@ class MembershipRequestsTest {
     @Test
     void theLastMemberIsNeverRemoved() {
         FakeConsensus one = healthy(1);
-        assertRefused(strict(one).request(remove(one.id(0))), NOT_ENOUGH);
+        assertRejected(strict(one).request(remove(one.id(0))), NOT_ENOUGH);
         assertThat(any(one).request(remove(one.id(0))))
                 .isCompletedWithValue(Optional.of(Membership.Problem.LAST_MEMBER));
     }
 
     @Test
-    void removingAStrangerIsLeftToTheLogWhichRefusesIt() {
-        CompletableFuture<Optional<Membership.Problem>> answer =
+    void stateMachineRejectsRemovalOfUnknownMember() {
+        CompletableFuture<Optional<Membership.Problem>> response =
                 strict(healthy(1)).request(remove(NEW));
-        assertThat(answer).isCompletedWithValue(Optional.of(Membership.Problem.ID_NOT_FOUND));
+        assertThat(response).isCompletedWithValue(Optional.of(Membership.Problem.ID_NOT_FOUND));
     }
 
     @Test
-    void aRemovalIsDoneWhenALeaderHasTakenTheVote() {
+    void removalCompletesOnceLeaderHasRemovedVoter() {
         FakeConsensus consensus = healthy(3);
         MembershipRequests requests = strict(consensus);
-        CompletableFuture<Optional<Membership.Problem>> answer = requests.request(remove(consensus.id(1)));
+        CompletableFuture<Optional<Membership.Problem>> response = requests.request(remove(consensus.id(1)));
         long raftIndex = consensus.raftIndex;
-        assertThat(connections.isHurried).isTrue();
+        assertThat(connections.isSpedUp).isTrue();
         Set<MemberId> rest = Set.of(consensus.id(0), consensus.id(2));
         connections.votes = List.of(
                 new Votes(false, 1, raftIndex, rest, true, Optional.empty()),
                 new Votes(true, 1, raftIndex - 1, rest, true, Optional.empty()));
         requests.tick();
-        assertWaiting(answer);
+        assertWaiting(response);
         connections.votes = List.of(new Votes(true, 2, raftIndex, rest, true, Optional.empty()));
         requests.tick();
-        assertNoted(answer);
+        assertAccepted(response);
     }
 
     @Test
-    void aRemovalWhoseVoteIsNotTakenInTimeIsUnknown() {
+    void removalOutcomeIsUnknownOnTimeout() {
         FakeConsensus consensus = healthy(3);
         MembershipRequests requests = strict(consensus);
-        CompletableFuture<Optional<Membership.Problem>> answer = requests.request(remove(consensus.id(1)));
+        CompletableFuture<Optional<Membership.Problem>> response = requests.request(remove(consensus.id(1)));
         nanos += Duration.ofSeconds(7).toNanos();
         requests.tick();
-        assertThat(answer.exceptionNow())
+        assertThat(response.exceptionNow())
                 .isInstanceOf(CommitUnknownException.class)
                 .hasMessage("etcdserver: request timed out");
     }
@@ -229,24 +229,24 @@ class MembershipRequestsTest {
         return List.of(new MemberUrl("http://" + host + ":1"));
     }
 
-    private static void assertNoted(CompletableFuture<Optional<Membership.Problem>> answer) {
-        assertThat(answer).isCompletedWithValue(Optional.empty());
+    private static void assertAccepted(CompletableFuture<Optional<Membership.Problem>> response) {
+        assertThat(response).isCompletedWithValue(Optional.empty());
     }
 
-    private static void assertWaiting(CompletableFuture<Optional<Membership.Problem>> answer) {
-        assertThat(answer).isNotDone();
+    private static void assertWaiting(CompletableFuture<Optional<Membership.Problem>> response) {
+        assertThat(response).isNotDone();
     }
 
-    private static void assertRefused(CompletableFuture<Optional<Membership.Problem>> answer, String why) {
-        assertThat(answer.exceptionNow())
+    private static void assertRejected(CompletableFuture<Optional<Membership.Problem>> response, String reason) {
+        assertThat(response.exceptionNow())
                 .isInstanceOf(NotCommittedException.class)
-                .hasMessage(why);
+                .hasMessage(reason);
     }
 
     private static final class FakeConnections implements MembershipRequests.Connections {
         private final Map<MemberId, Duration> since = new HashMap<>();
-        private final List<MemberId> lostWhenAsked = new ArrayList<>();
-        private boolean isHurried;
+        private final List<MemberId> lostOnRequest = new ArrayList<>();
+        private boolean isSpedUp;
         private DataFormat newest = DataFormat.NEWEST;
         private final Map<MemberId, Long> applied = new HashMap<>();
         private Collection<Votes> votes = new ArrayList<>();
@@ -267,14 +267,14 @@ class MembershipRequestsTest {
         }
 
         @Override
-        public CompletableFuture<Void> askAnew() {
-            since.keySet().removeAll(lostWhenAsked);
+        public CompletableFuture<Void> refresh() {
+            since.keySet().removeAll(lostOnRequest);
             return CompletableFuture.completedFuture(null);
         }
 
         @Override
-        public void hurry() {
-            isHurried = true;
+        public void speedUp() {
+            isSpedUp = true;
         }
 
         @Override
@@ -290,11 +290,11 @@ class MembershipRequestsTest {
         private long raftIndex = 1;
 
         FakeConsensus(int members) {
-            TreeMap<String, List<MemberUrl>> founders = new TreeMap<>();
+            TreeMap<String, List<MemberUrl>> initialMembers = new TreeMap<>();
             for (int i = 0; i < members; i++) {
-                founders.put("m" + i, urls("m" + i));
+                initialMembers.put("m" + i, urls("m" + i));
             }
-            state = State.founding(new Founders("t", founders).membership());
+            state = State.initial(new InitialMembers("t", initialMembers).membership());
             state.membership().members().forEach(member -> ids.add(member.id()));
             ids.forEach(id -> apply(new Command.Publish(id, "m", urls("c"), new DataId(1), 1, NOW)));
         }

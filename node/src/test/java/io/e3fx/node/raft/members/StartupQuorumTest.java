@@ -14,36 +14,36 @@ class StartupQuorumTest {
     private static final MemberId THIRD = new MemberId(3);
     private static final Set<MemberId> THREE = Set.of(SELF, SECOND, THIRD);
 
-    private final Set<MemberId> met = new HashSet<>();
+    private final Set<MemberId> contacted = new HashSet<>();
     private long nanos = -7;
     private final StartupQuorum startupQuorum = new StartupQuorum(
-            SELF, met::contains, new StartupQuorum.Patience(Duration.ofNanos(10), Duration.ofNanos(30)), () -> nanos);
+            SELF, contacted::contains, new StartupQuorum.Timeouts(Duration.ofNanos(10), Duration.ofNanos(30)), () -> nanos);
 
     @Test
-    void theOnlyVoterWaitsForNobody() {
+    void singleVoterDoesNotWait() {
         assertThat(startupQuorum.isDone(Set.of(SELF))).isTrue();
     }
 
     @Test
-    void allOthersAreWaitedForAtFirst() {
-        met.add(SECOND);
+    void initiallyWaitsForAllPeers() {
+        contacted.add(SECOND);
         nanos += 9;
         assertThat(startupQuorum.isDone(THREE)).isFalse();
-        met.add(THIRD);
+        contacted.add(THIRD);
         assertThat(startupQuorum.isDone(THREE)).isTrue();
     }
 
     @Test
-    void laterAMajorityIsEnough() {
+    void majoritySufficesAfterTimeout() {
         nanos += 10;
         assertThat(startupQuorum.isDone(THREE)).isFalse();
-        met.add(THIRD);
+        contacted.add(THIRD);
         assertThat(startupQuorum.isDone(THREE)).isTrue();
     }
 
     /** After a restart, a member's voter list may be stale. */
     @Test
-    void inTheEndNobodyIsWaitedFor() {
+    void stopsWaitingAfterMaxTimeout() {
         nanos += 29;
         assertThat(startupQuorum.isDone(THREE)).isFalse();
         nanos += 1;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.machine.Applied;
@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 
 class VoterReconcilerTest {
     private static final Instant NOW = Instant.EPOCH;
-    private static final Founders FOUNDERS =
-            new Founders("t", new TreeMap<>(Map.of("a", urls("a"), "b", urls("b"), "c", urls("c"))));
-    private static final MemberId A = MemberId.founding(urls("a"), "t");
-    private static final MemberId B = MemberId.founding(urls("b"), "t");
-    private static final MemberId C = MemberId.founding(urls("c"), "t");
+    private static final InitialMembers INITIAL_MEMBERS =
+            new InitialMembers("t", new TreeMap<>(Map.of("a", urls("a"), "b", urls("b"), "c", urls("c"))));
+    private static final MemberId A = MemberId.initial(urls("a"), "t");
+    private static final MemberId B = MemberId.initial(urls("b"), "t");
+    private static final MemberId C = MemberId.initial(urls("c"), "t");
     private static final MemberId D = new MemberId(4);
     private static final DataId DATA = new DataId(7);
     private static final long PAUSE = 20;
@@ -41,13 +41,13 @@ class VoterReconcilerTest {
             A,
             ratis,
             cluster,
-            new MembershipLimits.Patience(Duration.ofNanos(10), Duration.ofNanos(100), Duration.ofNanos(PAUSE)),
+            new MembershipLimits.VoterTimeouts(Duration.ofNanos(10), Duration.ofNanos(100), Duration.ofNanos(PAUSE)),
             () -> nanos);
 
     @Test
     void nothingIsDoneWhileVotersAndMembersAreTheSame() {
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
         assertThat(reconciler.votes().isWithout(D, 0)).isTrue();
     }
 
@@ -56,7 +56,7 @@ class VoterReconcilerTest {
         ratis.leads = false;
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
         assertThat(reconciler.votes().leads()).isFalse();
     }
 
@@ -64,19 +64,19 @@ class VoterReconcilerTest {
     void aMemberThatNeverStartedGetsNoVote() {
         add(D);
         tick();
-        assertThat(ratis.asked).isEmpty();
-        assertThat(cluster.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
+        assertThat(cluster.requested).isEmpty();
     }
 
     @Test
-    void aMemberThatAnswersIsAdmittedAndThenGetsAVote() {
+    void admitsReachableMemberThenAddsVoter() {
         add(D);
-        cluster.answering.put(D, DATA);
+        cluster.reachable.put(D, DATA);
         tick();
-        assertThat(cluster.asked).containsExactly("admit " + D);
-        assertThat(ratis.asked).isEmpty();
+        assertThat(cluster.requested).containsExactly("admit " + D);
+        assertThat(ratis.requested).isEmpty();
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D);
+        assertThat(ratis.requested).containsExactly("add " + D);
         assertThat(reconciler.votes().newcomer()).contains(D);
         ratis.commit();
         tick();
@@ -89,31 +89,31 @@ class VoterReconcilerTest {
     void aLearnerGetsAVoteOnceItIsPromoted() {
         cluster.apply(new Command.AddLearner(D, urls("d"), NOW));
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
-        cluster.answering.put(D, DATA);
+        cluster.reachable.put(D, DATA);
         tick();
         tick();
-        assertThat(ratis.asked).containsExactly("add listener " + D);
+        assertThat(ratis.requested).containsExactly("add listener " + D);
         cluster.apply(new Command.PromoteMember(D, NOW));
         tick();
         tick();
-        assertThat(ratis.asked).containsExactly("add listener " + D, "remove listener " + D, "add " + D);
+        assertThat(ratis.requested).containsExactly("add listener " + D, "remove listener " + D, "add " + D);
     }
 
     @Test
-    void aMemberThatAnswersFromAnotherDataDirectoryGetsNoVote() {
+    void doesNotAddVoterWithDifferentDataDirectory() {
         add(D);
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
-        cluster.answering.put(D, new DataId(8));
+        cluster.reachable.put(D, new DataId(8));
         tick();
-        assertThat(ratis.asked).isEmpty();
-        assertThat(cluster.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
+        assertThat(cluster.requested).isEmpty();
     }
 
     @Test
     void aRemovedMemberLosesItsVote() {
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
-        assertThat(ratis.asked).containsExactly("remove " + B);
+        assertThat(ratis.requested).containsExactly("remove " + B);
         assertThat(reconciler.votes().isWithout(B, cluster.raftIndex)).isFalse();
         ratis.commit();
         tick();
@@ -122,10 +122,10 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void votersGoOneAtATimeAndBeforeOthersCome() {
+    void removesVotersOneAtATimeBeforeAdding() {
         add(D);
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
-        cluster.answering.put(D, DATA);
+        cluster.reachable.put(D, DATA);
         cluster.apply(new Command.RemoveMember(B, NOW));
         cluster.apply(new Command.RemoveMember(C, NOW));
         for (int i = 0; i < 3; i++) {
@@ -133,34 +133,34 @@ class VoterReconcilerTest {
             tick();
             ratis.commit();
         }
-        assertThat(ratis.asked).hasSize(3);
-        assertThat(ratis.asked.subList(0, 2)).containsExactlyInAnyOrder("remove " + B, "remove " + C);
-        assertThat(ratis.asked.getLast()).isEqualTo("add " + D);
+        assertThat(ratis.requested).hasSize(3);
+        assertThat(ratis.requested.subList(0, 2)).containsExactlyInAnyOrder("remove " + B, "remove " + C);
+        assertThat(ratis.requested.getLast()).isEqualTo("add " + D);
         assertThat(ratis.current).containsExactlyInAnyOrder(A, D);
     }
 
     @Test
-    void nothingIsBegunWhileAChangeIsInTheLog() {
+    void waitsForPendingConfigurationChange() {
         cluster.apply(new Command.RemoveMember(B, NOW));
         ratis.previous = Set.of(A, B, C);
         tick();
         ratis.previous = Set.of();
         ratis.isCommitted = false;
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
         assertThat(reconciler.votes().isSettled()).isFalse();
         ratis.isCommitted = true;
         tick();
-        assertThat(ratis.asked).containsExactly("remove " + B);
+        assertThat(ratis.requested).containsExactly("remove " + B);
     }
 
     @Test
-    void aLeaderThatIsRemovedHandsTheLeadershipToOneThatStays() {
+    void removedLeaderTransfersLeadershipToRemainingVoter() {
         cluster.apply(new Command.RemoveMember(A, NOW));
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
-        assertThat(cluster.asked).containsExactly("hand over to " + Set.of(C));
-        assertThat(ratis.asked).isEmpty();
+        assertThat(cluster.requested).containsExactly("hand over to " + Set.of(C));
+        assertThat(ratis.requested).isEmpty();
     }
 
     @Test
@@ -168,8 +168,8 @@ class VoterReconcilerTest {
         ratis.current = Set.of(A);
         cluster.apply(new Command.RemoveMember(A, NOW));
         tick();
-        assertThat(ratis.asked).isEmpty();
-        assertThat(cluster.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
+        assertThat(cluster.requested).isEmpty();
     }
 
     @Test
@@ -177,71 +177,71 @@ class VoterReconcilerTest {
         ratis.current = Set.of(A);
         cluster.apply(new Command.AdmitMember(B, DATA, NOW));
         cluster.apply(new Command.RemoveMember(A, NOW));
-        cluster.answering.put(B, DATA);
+        cluster.reachable.put(B, DATA);
         tick();
-        assertThat(ratis.asked).containsExactly("add " + B);
+        assertThat(ratis.requested).containsExactly("add " + B);
         ratis.commit();
         tick();
-        assertThat(cluster.asked).containsExactly("hand over to " + Set.of(B));
+        assertThat(cluster.requested).containsExactly("hand over to " + Set.of(B));
     }
 
     @Test
-    void whatFailsIsTriedAgainAfterAPauseAndOthersGoFirst() {
+    void retriesFailedMemberAfterDelayAndAfterOthers() {
         MemberId e = new MemberId(5);
         for (MemberId id : List.of(D, e)) {
             add(id);
             cluster.apply(new Command.AdmitMember(id, DATA, NOW));
-            cluster.answering.put(id, DATA);
+            cluster.reachable.put(id, DATA);
         }
         tick();
         ratis.fail();
         tick();
         nanos += 20;
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D);
+        assertThat(ratis.requested).containsExactly("add " + D);
         assertThat(reconciler.votes().newcomer()).contains(D);
         nanos += 1;
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D, "add " + e);
+        assertThat(ratis.requested).containsExactly("add " + D, "add " + e);
     }
 
     @Test
-    void aNewcomerIsNudgedBecauseRatisLearnsFromEntriesAlone() {
+    void appendsEntrySoRatisSeesNewMemberProgress() {
         letDVote();
         nanos += 11;
         tick();
         tick();
-        assertThat(cluster.asked).containsExactly("admit " + D);
+        assertThat(cluster.requested).containsExactly("admit " + D);
     }
 
     @Test
-    void aNewcomerThatTakesTooLongIsGivenUpWhenOthersWait() {
+    void abandonsSlowAddWhenOtherChangesWait() {
         letDVote();
         nanos += 1000;
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D);
+        assertThat(ratis.requested).containsExactly("add " + D);
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D, "step down");
+        assertThat(ratis.requested).containsExactly("add " + D, "step down");
         assertThat(reconciler.votes().newcomer()).contains(D);
     }
 
     @Test
-    void aNewcomerThatWasRemovedMeanwhileIsToldAsLongAsItMayGetAVote() {
+    void reportsRemovedMemberWhileItsAddIsPending() {
         letDVote();
         cluster.apply(new Command.RemoveMember(D, NOW));
         tick();
         assertThat(reconciler.votes().isWithout(D, cluster.raftIndex)).isFalse();
         ratis.commit();
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D, "remove " + D);
+        assertThat(ratis.requested).containsExactly("add " + D, "remove " + D);
         ratis.commit();
         tick();
         assertThat(reconciler.votes().isWithout(D, cluster.raftIndex)).isTrue();
     }
 
     @Test
-    void whatALeaderBeganIsForgottenWhenItLeadsNoMore() {
+    void dropsStepAfterLosingLeadership() {
         letDVote();
         ratis.leads = false;
         ratis.fail();
@@ -249,52 +249,52 @@ class VoterReconcilerTest {
         assertThat(reconciler.votes().newcomer()).isEmpty();
         ratis.leads = true;
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D, "add " + D);
+        assertThat(ratis.requested).containsExactly("add " + D, "add " + D);
     }
 
     @Test
-    void aLeaderThatSendsNothingToAVoterAnyMoreStepsDown() {
-        cluster.answering.put(B, DATA);
+    void stepsDownWhenReplicationToVoterStalls() {
+        cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B);
         tick();
         nanos += PAUSE;
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
         nanos++;
         tick();
         tick();
-        assertThat(ratis.asked).containsExactly("step down");
+        assertThat(ratis.requested).containsExactly("step down");
     }
 
     @Test
-    void aVoterThatIsAwayMissesNoSender() {
+    void ignoresMissingSenderForUnreachableVoter() {
         ratis.forgotten = Set.of(B);
         tick();
         nanos += 2 * PAUSE;
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
     }
 
     @Test
-    void aStepBeginsTheTimeAnewAfterWhichAVoterIsForgotten() {
-        cluster.answering.put(B, DATA);
+    void newStepResetsStallTimer() {
+        cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B);
         tick();
         add(D);
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
-        cluster.answering.put(D, DATA);
+        cluster.reachable.put(D, DATA);
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D);
+        assertThat(ratis.requested).containsExactly("add " + D);
         ratis.fail();
         tick();
         nanos += PAUSE + 1;
         tick();
-        assertThat(ratis.asked).doesNotContain("step down");
+        assertThat(ratis.requested).doesNotContain("step down");
     }
 
     @Test
-    void aVoterMayGoWithoutASenderWhileTheVotersChangeAndAMomentAfter() {
-        cluster.answering.put(B, DATA);
+    void toleratesMissingSenderDuringAndShortlyAfterChange() {
+        cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B);
         ratis.isCommitted = false;
         tick();
@@ -308,12 +308,12 @@ class VoterReconcilerTest {
         tick();
         ratis.forgotten = Set.of(B);
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
     }
 
     @Test
-    void whatAFollowerSendsToNobodyIsNoReasonToStepDownWhenItLeadsNext() {
-        cluster.answering.put(B, DATA);
+    void timeAsFollowerDoesNotCountAsStall() {
+        cluster.reachable.put(B, DATA);
         ratis.forgotten = Set.of(B, C);
         tick();
         ratis.leads = false;
@@ -321,15 +321,15 @@ class VoterReconcilerTest {
         tick();
         ratis.leads = true;
         tick();
-        assertThat(ratis.asked).isEmpty();
+        assertThat(ratis.requested).isEmpty();
     }
 
     private void letDVote() {
         add(D);
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
-        cluster.answering.put(D, DATA);
+        cluster.reachable.put(D, DATA);
         tick();
-        assertThat(ratis.asked).containsExactly("add " + D);
+        assertThat(ratis.requested).containsExactly("add " + D);
     }
 
     private void add(MemberId id) {
@@ -345,7 +345,7 @@ class VoterReconcilerTest {
     }
 
     private static final class FakeRatis implements VoterReconciler.Ratis {
-        private final List<String> asked = new ArrayList<>();
+        private final List<String> requested = new ArrayList<>();
         private final Set<MemberId> listeners = new HashSet<>();
         private boolean leads = true;
         private boolean isCommitted = true;
@@ -363,18 +363,18 @@ class VoterReconcilerTest {
         @Override
         public CompletableFuture<Void> addVoter(Set<MemberId> to, ClusterMember newcomer) {
             assertThat(to).isEqualTo(current);
-            asked.add("add " + newcomer.id());
+            requested.add("add " + newcomer.id());
             Set<MemberId> more = new HashSet<>(to);
             more.add(newcomer.id());
             return begin(more);
         }
 
         @Override
-        public CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leaver) {
+        public CompletableFuture<Void> removeVoter(Set<MemberId> from, MemberId leavingMember) {
             assertThat(from).isEqualTo(current);
-            asked.add("remove " + leaver);
+            requested.add("remove " + leavingMember);
             Set<MemberId> less = new HashSet<>(from);
-            less.remove(leaver);
+            less.remove(leavingMember);
             return begin(less);
         }
 
@@ -385,14 +385,14 @@ class VoterReconcilerTest {
 
         @Override
         public CompletableFuture<Void> addListener(Set<MemberId> voters, ClusterMember learner) {
-            asked.add("add listener " + learner.id());
+            requested.add("add listener " + learner.id());
             listeners.add(learner.id());
             return CompletableFuture.completedFuture(null);
         }
 
         @Override
         public CompletableFuture<Void> removeListener(Set<MemberId> voters, MemberId listener) {
-            asked.add("remove listener " + listener);
+            requested.add("remove listener " + listener);
             listeners.remove(listener);
             return CompletableFuture.completedFuture(null);
         }
@@ -408,7 +408,7 @@ class VoterReconcilerTest {
 
         @Override
         public CompletableFuture<Void> stepDown() {
-            asked.add("step down");
+            requested.add("step down");
             return new CompletableFuture<>();
         }
 
@@ -429,9 +429,9 @@ class VoterReconcilerTest {
     }
 
     private static final class FakeCluster implements VoterReconciler.Cluster {
-        private final List<String> asked = new ArrayList<>();
-        private final Map<MemberId, DataId> answering = new HashMap<>();
-        private State state = State.founding(FOUNDERS.membership());
+        private final List<String> requested = new ArrayList<>();
+        private final Map<MemberId, DataId> reachable = new HashMap<>();
+        private State state = State.initial(INITIAL_MEMBERS.membership());
         private long raftIndex = 1;
 
         void apply(Command<?> command) {
@@ -446,19 +446,19 @@ class VoterReconcilerTest {
 
         @Override
         public Optional<DataId> dataOf(MemberId member) {
-            return Optional.ofNullable(answering.get(member));
+            return Optional.ofNullable(reachable.get(member));
         }
 
         @Override
         public CompletableFuture<?> admit(MemberId member, DataId data) {
-            asked.add("admit " + member);
+            requested.add("admit " + member);
             apply(new Command.AdmitMember(member, data, NOW));
             return CompletableFuture.completedFuture(null);
         }
 
         @Override
-        public CompletableFuture<Void> handOver(Set<MemberId> candidates) {
-            asked.add("hand over to " + candidates);
+        public CompletableFuture<Void> transferLeadership(Set<MemberId> candidates) {
+            requested.add("hand over to " + candidates);
             return new CompletableFuture<>();
         }
     }

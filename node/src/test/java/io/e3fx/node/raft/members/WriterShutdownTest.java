@@ -17,7 +17,7 @@ class WriterShutdownTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
-    private final CountDownLatch began = new CountDownLatch(1);
+    private final CountDownLatch startedAt = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
 
     @AfterEach
@@ -26,9 +26,9 @@ class WriterShutdownTest {
     }
 
     @Test
-    void whatIsUnderWayIsDoneWithoutAnInterrupt() throws Exception {
+    void finishesRunningTaskWithoutInterrupt() throws Exception {
         Future<?> work = thread.submit(this::work);
-        began.await();
+        startedAt.await();
 
         Thread ending = Thread.ofVirtual().start(() -> WriterShutdown.of(thread, LONG));
         while (!thread.isShutdown()) {
@@ -43,9 +43,9 @@ class WriterShutdownTest {
     }
 
     @Test
-    void whatHangsIsInterruptedInTheEnd() throws Exception {
+    void interruptsTaskAfterTimeout() throws Exception {
         Future<?> work = thread.submit(this::work);
-        began.await();
+        startedAt.await();
 
         WriterShutdown.of(thread, Duration.ofMillis(20));
 
@@ -53,9 +53,9 @@ class WriterShutdownTest {
     }
 
     @Test
-    void whoIsInAHurryNeedNotWait() throws Exception {
+    void interruptedCallerDoesNotWait() throws Exception {
         Future<?> work = thread.submit(this::work);
-        began.await();
+        startedAt.await();
 
         Thread.currentThread().interrupt();
         WriterShutdown.of(thread, LONG);
@@ -65,7 +65,7 @@ class WriterShutdownTest {
     }
 
     private void work() {
-        began.countDown();
+        startedAt.countDown();
         try {
             released.await();
         } catch (InterruptedException e) {

@@ -3,7 +3,7 @@ package io.e3fx.node.raft.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.cluster.ClusterMember;
-import io.e3fx.node.cluster.Founders;
+import io.e3fx.node.cluster.InitialMembers;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.machine.ClusterInfo;
@@ -20,22 +20,22 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 
 class FirstElectionTest {
-    private static final Founders FOUNDERS =
-            new Founders("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2), "c", urls(3))));
-    private static final List<MemberId> SORTED = FOUNDERS.membership().members().stream()
+    private static final InitialMembers INITIAL_MEMBERS =
+            new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2), "c", urls(3))));
+    private static final List<MemberId> SORTED = INITIAL_MEMBERS.membership().members().stream()
             .map(ClusterMember::id)
             .sorted()
             .toList();
 
     @Test
-    void oneOfTheFoundersStandsFirst() {
+    void oneInitialMemberCampaignsFirst() {
         assertThat(SORTED)
                 .filteredOn(member -> FirstElection.isFirst(member, known(Set.copyOf(SORTED))))
                 .containsExactly(SORTED.getFirst());
     }
 
     @Test
-    void whoHasNoVoteAnyMoreDoesNot() {
+    void formerVoterDoesNotCampaignFirst() {
         Set<MemberId> voters = new HashSet<>(SORTED);
         voters.remove(SORTED.getFirst());
         assertThat(SORTED)
@@ -51,18 +51,18 @@ class FirstElectionTest {
         Rpc.setTimeoutMin(properties, shortest);
         Rpc.setTimeoutMax(properties, longest);
 
-        FirstElection.standAtOnce(properties);
+        FirstElection.campaignImmediately(properties);
         assertThat(Rpc.firstElectionTimeoutMax(properties).toLong(TimeUnit.MILLISECONDS))
                 .isLessThan(Duration.ofMillis(100).toMillis());
         assertThat(Rpc.timeoutMin(properties, null)).isEqualTo(shortest);
 
-        new FirstElection(properties).isStanding();
+        new FirstElection(properties).onCampaign();
         assertThat(Rpc.firstElectionTimeoutMin(properties)).isEqualTo(shortest);
         assertThat(Rpc.firstElectionTimeoutMax(properties)).isEqualTo(longest);
     }
 
     private static ClusterInfo known(Set<MemberId> voters) {
-        return new ClusterInfo(FOUNDERS, FOUNDERS.membership(), 0, voters, Map.of());
+        return new ClusterInfo(INITIAL_MEMBERS, INITIAL_MEMBERS.membership(), 0, voters, Map.of());
     }
 
     private static List<MemberUrl> urls(int port) {

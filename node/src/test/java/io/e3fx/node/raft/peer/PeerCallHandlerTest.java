@@ -14,9 +14,9 @@ import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.Origin;
-import io.e3fx.node.raft.PeerQuestions;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.RaftCluster;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
@@ -67,7 +67,7 @@ class PeerCallHandlerTest {
     }
 
     @Test
-    void aBatchOfThisClusterIsTaken() throws Exception {
+    void acceptsBatchFromSameCluster() throws Exception {
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
             links.propose(id, batch(1, "/taken")).get(10, TimeUnit.SECONDS);
         }
@@ -75,100 +75,100 @@ class PeerCallHandlerTest {
     }
 
     @Test
-    void aBatchOfAnotherClusterIsRefused() throws Exception {
+    void rejectsBatchFromOtherCluster() throws Exception {
         try (PeerLinks links = links(cluster, new ClusterId(cluster.clusterId().value() + 1))) {
-            assertRefused(links.propose(id, batch(1, "/w")), "cluster ID mismatch");
+            assertRejected(links.propose(id, batch(1, "/w")), "cluster ID mismatch");
         }
         assertUntouched();
     }
 
     @Test
-    void bytesThatAreNoBatchNeverGetIntoTheLog() throws Exception {
+    void neverAppendsInvalidBatch() throws Exception {
         byte[] whole = batch(1, "/w");
         byte[] cut = Arrays.copyOf(whole, whole.length - 1);
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
             for (byte[] bytes : List.of(new byte[0], new byte[] {99, 1, 2}, cut)) {
-                assertRefused(links.propose(id, bytes), "invalid batch for this protocol version");
+                assertRejected(links.propose(id, bytes), "invalid batch for this protocol version");
             }
         }
         assertUntouched();
     }
 
     @Test
-    void aBatchThatIsTooLongIsRefused() throws Exception {
+    void rejectsOversizedBatch() throws Exception {
         byte[] batch = batch(1, "/" + "w".repeat(1 << 18));
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
-            assertRefused(links.propose(id, batch), "the batch exceeds 262144 bytes");
+            assertRejected(links.propose(id, batch), "the batch exceeds 262144 bytes");
         }
         assertUntouched();
     }
 
     @Test
-    void anIntroductionIsAnsweredOnlyByWhoIsMeant() throws Exception {
+    void onlyIntendedRecipientAcceptsHandshake() throws Exception {
         DataId data = new DataId(5);
-        MemberId stranger = new MemberId(42);
+        MemberId unknownPeer = new MemberId(42);
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
-            PeerMessages.View view = links.introduce(id, new Introduction(cluster.clusterId(), stranger, data, id))
+            PeerMessages.View view = links.sendHandshake(id, new Handshake(cluster.clusterId(), unknownPeer, data, id))
                     .get(10, TimeUnit.SECONDS);
             assertThat(view.member()).isEqualTo(id);
             assertThat(view.verdict()).isEqualTo(PeerMessages.Verdict.UNKNOWN);
             assertThat(view.votes().voters()).containsExactly(id);
-            assertRefused(
-                    links.introduce(id, new Introduction(cluster.clusterId(), stranger, data, stranger)),
+            assertRejected(
+                    links.sendHandshake(id, new Handshake(cluster.clusterId(), unknownPeer, data, unknownPeer)),
                     "this is member " + id);
-            assertRefused(
-                    links.introduce(id, new Introduction(new ClusterId(1), stranger, data, id)), "cluster ID mismatch");
+            assertRejected(
+                    links.sendHandshake(id, new Handshake(new ClusterId(1), unknownPeer, data, id)), "cluster ID mismatch");
         }
     }
 
     @Test
-    void itsTermAndItsReadIndexAreToldOnlyByWhoIsMeant() throws Exception {
+    void onlyIntendedRecipientReturnsTermAndReadIndex() throws Exception {
         DataId data = new DataId(5);
-        MemberId stranger = new MemberId(42);
-        Introduction introduction = new Introduction(cluster.clusterId(), stranger, data, id);
-        Introduction forAnother = new Introduction(cluster.clusterId(), stranger, data, stranger);
+        MemberId unknownPeer = new MemberId(42);
+        Handshake handshake = new Handshake(cluster.clusterId(), unknownPeer, data, id);
+        Handshake forAnother = new Handshake(cluster.clusterId(), unknownPeer, data, unknownPeer);
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
-            PeerMessages.Term term = links.term(id, introduction, QUICK).get(10, TimeUnit.SECONDS);
+            PeerMessages.Term term = links.term(id, handshake, QUICK).get(10, TimeUnit.SECONDS);
             assertThat(term.member()).isEqualTo(id);
             assertThat(term.term()).isEqualTo(cluster.member(id).leadership().raftTerm());
-            assertThat(links.readIndex(id, introduction, QUICK).get(10, TimeUnit.SECONDS))
+            assertThat(links.readIndex(id, handshake, QUICK).get(10, TimeUnit.SECONDS))
                     .isEqualTo(cluster.member(id).applied().raftIndex());
-            assertRefused(links.term(id, forAnother, QUICK), "this is member " + id);
-            assertRefused(links.readIndex(id, forAnother, QUICK), "this is member " + id);
+            assertRejected(links.term(id, forAnother, QUICK), "this is member " + id);
+            assertRejected(links.readIndex(id, forAnother, QUICK), "this is member " + id);
         }
     }
 
     @Test
-    void aMemberThatDoesNotLeadTellsNoReadIndex() throws Exception {
+    void nonLeaderRejectsReadIndex() throws Exception {
         try (RaftCluster three = new RaftCluster(folder.resolve("three"), 3, 1_000_000);
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
             MemberId follower = three.follower();
-            Introduction introduction = new Introduction(three.clusterId(), three.leader(), new DataId(5), follower);
-            assertRefused(links.readIndex(follower, introduction, QUICK), "is not the leader");
+            Handshake handshake = new Handshake(three.clusterId(), three.leader(), new DataId(5), follower);
+            assertRejected(links.readIndex(follower, handshake, QUICK), "is not the leader");
         }
     }
 
     @Test
-    void whoWantsToJoinIsToldOfTheCluster() throws Exception {
+    void returnsClusterInfoToJoiningMember() throws Exception {
         MemberUrl url = new MemberUrl("http://" + cluster.address(id));
-        PeerQuestions questions = new PeerQuestions(Optional.empty());
-        List<ClusterInfo> told = questions.tell(List.of(url), QUICK);
-        assertThat(told).hasSize(1);
-        assertThat(told.getFirst().membership().byId()).containsOnlyKeys(id);
-        assertThat(told.getFirst().voters()).containsExactly(id);
-        assertThat(questions.tell(List.of(RaftCluster.freeUrl()), QUICK)).isEmpty();
+        StartupRequests requests = new StartupRequests(Optional.empty());
+        List<ClusterInfo> infos = requests.fetchClusterInfo(List.of(url), QUICK);
+        assertThat(infos).hasSize(1);
+        assertThat(infos.getFirst().membership().byId()).containsOnlyKeys(id);
+        assertThat(infos.getFirst().voters()).containsExactly(id);
+        assertThat(requests.fetchClusterInfo(List.of(RaftCluster.freeUrl()), QUICK)).isEmpty();
         MemberUrl unknown = new MemberUrl("http://no_such_host.invalid:1");
-        assertThat(questions.tell(List.of(unknown, url), QUICK)).hasSize(1);
+        assertThat(requests.fetchClusterInfo(List.of(unknown, url), QUICK)).hasSize(1);
     }
 
     @Test
-    void messagesOfRatisForAnotherMemberAreRefused() throws Exception {
-        assertVoteRefused("1234", id.text(), "this is member " + id);
-        assertVoteRefused(id.text(), "no member", "the sender is not a member");
+    void rejectsRatisMessagesForOtherMembers() throws Exception {
+        assertVoteRejected("1234", id.text(), "this is member " + id);
+        assertVoteRejected(id.text(), "no member", "the sender is not a member");
     }
 
-    private void assertVoteRefused(String receiver, String sender, String reason) throws Exception {
+    private void assertVoteRejected(String receiver, String sender, String reason) throws Exception {
         RaftRpcRequestProto header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(ByteString.copyFromUtf8(sender))
                 .setReplyId(ByteString.copyFromUtf8(receiver))
@@ -178,19 +178,19 @@ class PeerCallHandlerTest {
                 .setCandidateTerm(1_000)
                 .build();
         try (PeerLinks links = links(cluster, cluster.clusterId())) {
-            assertRefused(links.call(id, PeerCalls.VOTE, vote.toByteArray(), QUICK), reason);
-            assertRefused(links.call(id, 99, new byte[0], QUICK), "unknown call type in this protocol version");
+            assertRejected(links.call(id, PeerCalls.VOTE, vote.toByteArray(), QUICK), reason);
+            assertRejected(links.call(id, 99, new byte[0], QUICK), "unknown call type in this protocol version");
         }
         assertUntouched();
     }
 
     @Test
-    void aMemberThatDoesNotLeadSurelyTookNothing() throws Exception {
+    void nonLeaderReportsBatchAsNotCommitted() throws Exception {
         try (RaftCluster three = new RaftCluster(folder.resolve("three"), 3, 1_000_000);
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
-            CompletableFuture<Void> answer = links.propose(three.follower(), batch(1, "/w"));
-            assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(NotCommittedException.class);
+            CompletableFuture<Void> response = links.propose(three.follower(), batch(1, "/w"));
+            assertThatThrownBy(() -> response.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(NotCommittedException.class);
         }
     }
 
@@ -206,13 +206,13 @@ class PeerCallHandlerTest {
         return cluster.member(id).applied().state().v2().store().get(KeyPath.of(key)) instanceof Lookup.Found;
     }
 
-    private static void assertRefused(CompletableFuture<?> answer, String reason) {
-        assertThatThrownBy(() -> answer.get(QUICK.toSeconds(), TimeUnit.SECONDS))
+    private static void assertRejected(CompletableFuture<?> response, String reason) {
+        assertThatThrownBy(() -> response.get(QUICK.toSeconds(), TimeUnit.SECONDS))
                 .hasMessageContaining(reason);
     }
 
     private static byte[] batch(long sequence, String key) {
-        Command<KeyOutcome> command = new Command.OfKey(
+        Command<KeyOutcome> command = new Command.V2Write(
                 new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of("x")), Expiry.NEVER), RaftCluster.NOW);
         return BatchCodec.encode(new Batch(new Origin(new MemberId(42), 1), sequence, List.of(command)));
     }

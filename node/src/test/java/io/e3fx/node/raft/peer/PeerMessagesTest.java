@@ -7,7 +7,7 @@ import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.CorruptDataException;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.raft.peer.PeerMessages.Verdict;
 import io.e3fx.node.raft.peer.PeerMessages.View;
 import io.e3fx.node.raft.peer.PeerMessages.Votes;
@@ -22,17 +22,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PeerMessagesTest {
     private static final MemberId X = new MemberId(-1);
     private static final MemberId Y = new MemberId(2);
-    private static final Introduction INTRODUCTION = new Introduction(new ClusterId(-3), X, new DataId(-4), Y);
+    private static final Handshake HANDSHAKE = new Handshake(new ClusterId(-3), X, new DataId(-4), Y);
 
     @Test
-    void anIntroductionComesAsItWent() {
-        assertThat(Introduction.of(INTRODUCTION.toBytes())).isEqualTo(INTRODUCTION);
-        assertOnlyWhole(INTRODUCTION.toBytes(), Introduction::of);
+    void roundTripsHandshake() {
+        assertThat(Handshake.of(HANDSHAKE.toBytes())).isEqualTo(HANDSHAKE);
+        assertOnlyWhole(HANDSHAKE.toBytes(), Handshake::of);
     }
 
     @ParameterizedTest
     @EnumSource(Verdict.class)
-    void aViewComesAsItWent(Verdict verdict) {
+    void roundTripsView(Verdict verdict) {
         for (Votes votes : new Votes[] {
             new Votes(true, 7, 8, Set.of(X, Y), true, Optional.of(X)),
             new Votes(false, 0, -1, Set.of(), false, Optional.empty()),
@@ -45,7 +45,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void anUnknownVerdictIsRefused() {
+    void rejectsUnknownVerdict() {
         Votes votes = new Votes(false, 0, -1, Set.of(), false, Optional.empty());
         byte[] view = new View(X, new DataId(5), 2, Verdict.WELCOME, votes).toBytes();
         view[1 + 2 * Long.BYTES] = 9;
@@ -53,7 +53,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void onlyALeaderThatHasLookedSinceAndIsThroughIsWithoutTheRemoved() {
+    void onlyUpToDateSettledLeaderConfirmsRemoval() {
         Votes through = new Votes(true, 1, 10, Set.of(Y), true, Optional.of(Y));
         assertThat(through.isWithout(X, 10)).isTrue();
         assertThat(through.isWithout(X, 11)).isFalse();

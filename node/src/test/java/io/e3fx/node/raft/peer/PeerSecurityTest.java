@@ -8,7 +8,7 @@ import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.peer.PeerLink;
 import io.e3fx.node.peer.PeerNetwork;
-import io.e3fx.node.raft.PeerQuestions;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.RaftCluster;
 import io.e3fx.node.tls.PeerTls;
 import io.e3fx.node.tls.TestTls;
@@ -40,10 +40,10 @@ class PeerSecurityTest {
     private Path folder;
 
     @Test
-    void membersThatShowEachOtherCertificatesAreACluster() throws Exception {
+    void formsClusterWithMutualTls() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             for (MemberId id : cluster.ids()) {
-                cluster.speakTls(id, member("ec"));
+                cluster.useTls(id, member("ec"));
             }
             cluster.startAll();
             for (MemberId id : cluster.ids()) {
@@ -64,39 +64,39 @@ class PeerSecurityTest {
     @Test
     void memberThatWasAddedJoinsOverTls() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
-            MemberId founder = cluster.ids().getFirst();
-            cluster.speakTls(founder, member("ec"));
+            MemberId initialMember = cluster.ids().getFirst();
+            cluster.useTls(initialMember, member("ec"));
             cluster.startAll();
-            cluster.set(founder, "/before", "x");
-            MemberId added = cluster.add(founder);
-            cluster.speakTls(added, member("rsa"));
+            cluster.set(initialMember, "/before", "x");
+            MemberId added = cluster.add(initialMember);
+            cluster.useTls(added, member("rsa"));
 
-            List<ClusterInfo> told = told(cluster, Optional.of(member("rsa")));
-            assertThat(told).hasSize(1);
-            assertThat(told.getFirst().membership().byId()).containsOnlyKeys(founder, added);
-            assertThat(told(cluster, Optional.empty())).isEmpty();
-            assertThat(told(cluster, Optional.of(member("stranger")))).isEmpty();
+            List<ClusterInfo> clusterInfos = clusterInfos(cluster, Optional.of(member("rsa")));
+            assertThat(clusterInfos).hasSize(1);
+            assertThat(clusterInfos.getFirst().membership().byId()).containsOnlyKeys(initialMember, added);
+            assertThat(clusterInfos(cluster, Optional.empty())).isEmpty();
+            assertThat(clusterInfos(cluster, Optional.of(member("stranger")))).isEmpty();
 
-            cluster.join(added, founder);
-            cluster.awaitVoters(founder, added);
+            cluster.join(added, initialMember);
+            cluster.awaitVoters(initialMember, added);
             cluster.set(added, "/after", "x");
             cluster.awaitSameState();
         }
     }
 
-    private static List<ClusterInfo> told(RaftCluster cluster, Optional<PeerTls> tls) {
+    private static List<ClusterInfo> clusterInfos(RaftCluster cluster, Optional<PeerTls> tls) {
         MemberUrl url = new MemberUrl("https://" + cluster.address(cluster.ids().getFirst()));
-        return new PeerQuestions(tls).tell(List.of(url), QUICK);
+        return new StartupRequests(tls).fetchClusterInfo(List.of(url), QUICK);
     }
 
     @Test
-    void memberIsOnlyAClusterWithThoseOfTheRightName() throws Exception {
+    void acceptsOnlyPeersWithAllowedName() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
             List<MemberId> ids = cluster.ids();
             Clients allowed = clients(new AllowedName.CommonName(List.of("other", "ec")));
-            cluster.speakTls(ids.get(0), PeerTls.open(TestTls.files("ec", allowed)));
-            cluster.speakTls(ids.get(1), PeerTls.open(TestTls.files("ec", allowed)));
-            cluster.speakTls(ids.get(2), PeerTls.open(TestTls.files("rsa", allowed)));
+            cluster.useTls(ids.get(0), PeerTls.open(TestTls.files("ec", allowed)));
+            cluster.useTls(ids.get(1), PeerTls.open(TestTls.files("ec", allowed)));
+            cluster.useTls(ids.get(2), PeerTls.open(TestTls.files("rsa", allowed)));
             cluster.startAll();
 
             RaftCluster.await(
@@ -111,60 +111,60 @@ class PeerSecurityTest {
     }
 
     @Test
-    void onlyWhoShowsACertificateOfTheAuthorityIsLetIn() throws Exception {
+    void acceptsOnlyCertificatesFromTrustedCa() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
             MemberUrl further = RaftCluster.freeUrl();
-            cluster.further.put(id, further);
-            cluster.speakTls(id, member("ec"));
+            cluster.extraListenUrls.put(id, further);
+            cluster.useTls(id, member("ec"));
             cluster.startAll();
 
             for (String address : List.of(cluster.address(id), further.host() + ":" + further.port())) {
-                assertLetIn(cluster, address, Optional.of(member("rsa")));
-                assertKeptOut(cluster, address, Optional.of(member("stranger")));
-                assertKeptOut(cluster, address, Optional.empty());
-                assertNobodyIsKeptOut(address);
+                assertAccepted(cluster, address, Optional.of(member("rsa")));
+                assertRejected(cluster, address, Optional.of(member("stranger")));
+                assertRejected(cluster, address, Optional.empty());
+                assertAnonymousRejected(address);
             }
         }
     }
 
     /** Connects as a client that trusts the member but presents no certificate. */
-    private static void assertNobodyIsKeptOut(String address) throws Exception {
+    private static void assertAnonymousRejected(String address) throws Exception {
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-        try (Socket nobody = TestTls.client("").getSocketFactory().createSocket("127.0.0.1", port)) {
+        try (Socket anonymous = TestTls.client("").getSocketFactory().createSocket("127.0.0.1", port)) {
             assertThatThrownBy(() -> {
-                        nobody.getOutputStream().write(new byte[16]);
-                        var _ = nobody.getInputStream().read();
+                        anonymous.getOutputStream().write(new byte[16]);
+                        var _ = anonymous.getInputStream().read();
                     })
                     .isInstanceOf(IOException.class);
         }
     }
 
     @Test
-    void memberThatAsksForNoCertificateShowsItsOwnToThoseThatDo() throws Exception {
+    void presentsCertificateEvenIfNotRequiringOne() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
-            cluster.speakTls(id, member("ec"));
+            cluster.useTls(id, member("ec"));
             cluster.startAll();
-            Clients asksNobody = new Clients(
-                    Certificates.NOT_ASKED,
+            Clients withoutClientAuth = new Clients(
+                    Certificates.NOT_REQUESTED,
                     Optional.of(TestTls.file("ca.pem")),
                     Optional.empty(),
                     new AllowedName.Any());
-            PeerTls tls = PeerTls.open(TestTls.files("rsa", asksNobody));
-            assertLetIn(cluster, cluster.address(id), Optional.of(tls));
+            PeerTls tls = PeerTls.open(TestTls.files("rsa", withoutClientAuth));
+            assertAccepted(cluster, cluster.address(id), Optional.of(tls));
         }
     }
 
     @Test
-    void whomAMemberConnectsToMustHaveTheHostOfItsPeerUrlInTheCertificate() throws Exception {
+    void requiresCertificateToMatchPeerUrlHost() throws Exception {
         Optional<PeerTls> security = Optional.of(member("rsa"));
         for (String name : List.of("ec", "revoked")) {
             try (RaftCluster cluster = new RaftCluster(folder.resolve(name), 1, NO_SNAPSHOTS);
                     PeerNetwork network = cluster.network(security);
                     PeerLinks links = new PeerLinks(cluster.clusterId(), network, QUICK)) {
                 MemberId id = cluster.ids().getFirst();
-                cluster.speakTls(id, member(name));
+                cluster.useTls(id, member(name));
                 cluster.startAll();
 
                 assertThatThrownBy(() -> links.propose(id, new byte[1]).join())
@@ -177,31 +177,31 @@ class PeerSecurityTest {
     }
 
     @Test
-    void changedFilesCountForNewConnectionsWithoutARestart() throws Exception {
+    void reloadsCertificatesWithoutRestart() throws Exception {
         Path own = folder.resolve("own.pem");
         Path key = folder.resolve("own.key");
-        Path authorities = folder.resolve("authorities.pem");
+        Path caFile = folder.resolve("authorities.pem");
         replace(own, "revoked.pem");
         replace(key, "revoked.key");
-        replace(authorities, "stranger.pem");
+        replace(caFile, "stranger.pem");
         Clients clients =
-                new Clients(Certificates.REQUIRED, Optional.of(authorities), Optional.empty(), new AllowedName.Any());
+                new Clients(Certificates.REQUIRED, Optional.of(caFile), Optional.empty(), new AllowedName.Any());
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = cluster.ids().getFirst();
-            cluster.speakTls(id, PeerTls.open(new TlsSettings(own, key, clients, List.of(), Versions.BOTH)));
+            cluster.useTls(id, PeerTls.open(new TlsSettings(own, key, clients, List.of(), Versions.BOTH)));
             cluster.startAll();
             String address = cluster.address(id);
             Optional<PeerTls> other = Optional.of(member("rsa"));
 
-            assertKeptOut(cluster, address, other);
+            assertRejected(cluster, address, other);
             replace(own, "ec.pem");
             replace(key, "ec.key");
-            assertKeptOut(cluster, address, other);
-            replace(authorities, "ca.pem");
-            assertLetIn(cluster, address, other);
+            assertRejected(cluster, address, other);
+            replace(caFile, "ca.pem");
+            assertAccepted(cluster, address, other);
             // The client could resume its TLS session, but must be verified again.
-            replace(authorities, "stranger.pem");
-            assertKeptOut(cluster, address, other);
+            replace(caFile, "stranger.pem");
+            assertRejected(cluster, address, other);
         }
     }
 
@@ -210,22 +210,22 @@ class PeerSecurityTest {
     }
 
     /** Uses a new connection for each call. */
-    private static void assertLetIn(RaftCluster cluster, String address, Optional<PeerTls> security) {
-        assertAnswer(cluster, address, security, "invalid batch for this protocol version");
+    private static void assertAccepted(RaftCluster cluster, String address, Optional<PeerTls> security) {
+        assertResponse(cluster, address, security, "invalid batch for this protocol version");
     }
 
-    private static void assertKeptOut(RaftCluster cluster, String address, Optional<PeerTls> security) {
-        assertAnswer(cluster, address, security, "no connection");
+    private static void assertRejected(RaftCluster cluster, String address, Optional<PeerTls> security) {
+        assertResponse(cluster, address, security, "no connection");
     }
 
-    private static void assertAnswer(RaftCluster cluster, String address, Optional<PeerTls> security, String answer) {
+    private static void assertResponse(RaftCluster cluster, String address, Optional<PeerTls> security, String response) {
         PeerNetwork network = cluster.network(security);
         try (PeerLink link = network.link(new MemberUrl("https://" + address))) {
             byte[] noBatch =
                     ByteBuffer.allocate(9).putLong(cluster.clusterId().value()).array();
             assertThatThrownBy(
                             () -> link.call(PeerCalls.PROPOSE, noBatch, QUICK).join())
-                    .hasStackTraceContaining(answer);
+                    .hasStackTraceContaining(response);
         }
     }
 

@@ -8,7 +8,7 @@ import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.peer.PeerLink;
 import io.e3fx.node.peer.PeerNetwork;
 import io.e3fx.node.raft.RaftCluster;
-import io.e3fx.node.raft.peer.PeerMessages.Introduction;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,7 +31,7 @@ final class SilentMemberTest {
     private Path folder;
 
     @Test
-    void allConnectionsToAMemberThatFellSilentAreMadeAnew() throws Exception {
+    void reopensAllConnectionsToUnresponsiveMember() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 1_000_000);
                 Relay relay = new Relay();
                 PeerNetwork network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), 1 << 20);
@@ -40,22 +40,22 @@ final class SilentMemberTest {
             MemberId id = cluster.ids().getFirst();
             relay.start(Integer.parseInt(cluster.address(id).replaceFirst(".*:", "")));
             network.remember(id, new MemberUrl("http://127.0.0.1:" + relay.port()));
-            RaftCluster.await("an answer", () -> isAnswered(cluster, links, id));
+            RaftCluster.await("an answer", () -> responds(cluster, links, id));
             PeerLink another = network.link(id);
-            another.call(PeerCalls.TELL, new byte[0]).get(10, TimeUnit.SECONDS);
+            another.call(PeerCalls.CLUSTER_INFO, new byte[0]).get(10, TimeUnit.SECONDS);
 
             relay.swallow();
 
-            CompletableFuture<byte[]> lost = another.call(PeerCalls.TELL, new byte[0]);
-            RaftCluster.await("another answer", () -> isAnswered(cluster, links, id));
+            CompletableFuture<byte[]> lost = another.call(PeerCalls.CLUSTER_INFO, new byte[0]);
+            RaftCluster.await("another answer", () -> responds(cluster, links, id));
             assertThat(lost).failsWithin(Duration.ofSeconds(10));
-            another.call(PeerCalls.TELL, new byte[0]).get(10, TimeUnit.SECONDS);
+            another.call(PeerCalls.CLUSTER_INFO, new byte[0]).get(10, TimeUnit.SECONDS);
         }
     }
 
-    private static boolean isAnswered(RaftCluster cluster, PeerLinks links, MemberId id) {
+    private static boolean responds(RaftCluster cluster, PeerLinks links, MemberId id) {
         MemberId self = new MemberId(42);
-        return links.introduce(id, new Introduction(cluster.clusterId(), self, new DataId(1), id))
+        return links.sendHandshake(id, new Handshake(cluster.clusterId(), self, new DataId(1), id))
                 .handle((view, failure) -> failure == null)
                 .join();
     }

@@ -3,7 +3,7 @@ package io.e3fx.node.raft.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.node.raft.peer.VoteRequests.Standing;
+import io.e3fx.node.raft.peer.VoteRequests.Eligibility;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
@@ -23,49 +23,49 @@ class VoteRequestsTest {
 
     /** Ratis may campaign before its elections are paused, and shuts down if a peer responds that it is not a voter. */
     @Test
-    void whoMayNotStandForElectionAsksForNoVote() throws IOException {
-        Queue<Standing> standings = new ArrayDeque<>(List.of(Standing.REFUSED, Standing.FREE));
+    void ineligibleMemberRequestsNoVotes() throws IOException {
+        Queue<Eligibility> eligibilities = new ArrayDeque<>(List.of(Eligibility.DENIED, Eligibility.ALLOWED));
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
-        VoteRequests votes = new VoteRequests(this::send, standings::element, first(), NOTHING);
+        VoteRequests votes = new VoteRequests(this::send, eligibilities::element, first(), NOTHING);
 
-        assertThatThrownBy(() -> votes.ask(request))
+        assertThatThrownBy(() -> votes.requestVote(request))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not allowed to campaign");
         assertThat(sent).isEmpty();
 
-        standings.remove();
-        votes.ask(request);
+        eligibilities.remove();
+        votes.requestVote(request);
         assertThat(sent).containsExactly("requestVote");
     }
 
     @Test
-    void aFounderThatIsHeldBackAsksAsSoonAsItMayAndAgainWhileOthersAreHeldBack() throws IOException {
-        Queue<Standing> standings = new ArrayDeque<>(
-                List.of(Standing.HELD_BACK, Standing.HELD_BACK, Standing.AMONG_FOUNDERS, Standing.AMONG_FOUNDERS));
+    void deferredMemberRequestsVotesOnceAllowedAndRetriesDuringBootstrap() throws IOException {
+        Queue<Eligibility> eligibilities = new ArrayDeque<>(
+                List.of(Eligibility.DEFERRED, Eligibility.DEFERRED, Eligibility.BOOTSTRAPPING, Eligibility.BOOTSTRAPPING));
         failures = 1;
-        VoteRequests votes = new VoteRequests(this::send, standings::remove, first(), NOTHING);
-        votes.ask(RequestVoteRequestProto.getDefaultInstance());
-        assertThat(standings).isEmpty();
+        VoteRequests votes = new VoteRequests(this::send, eligibilities::remove, first(), NOTHING);
+        votes.requestVote(RequestVoteRequestProto.getDefaultInstance());
+        assertThat(eligibilities).isEmpty();
         assertThat(sent).containsExactly("requestVote", "requestVote");
     }
 
     @Test
-    void oneThatIsHeldBackGivesUpWhenItsRoundOfTheElectionIsOver() {
-        VoteRequests votes = new VoteRequests(this::send, () -> Standing.HELD_BACK, first(), NOTHING);
+    void deferredMemberGivesUpWhenElectionRoundEnds() {
+        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.DEFERRED, first(), NOTHING);
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
         Thread.currentThread().interrupt();
-        assertThatThrownBy(() -> votes.ask(request)).isInstanceOf(InterruptedIOException.class);
+        assertThatThrownBy(() -> votes.requestVote(request)).isInstanceOf(InterruptedIOException.class);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(sent).isEmpty();
     }
 
     @Test
-    void whoseVoteIsNotOnTheDiskAsksForNone() {
-        VoteRequests votes = new VoteRequests(this::send, () -> Standing.FREE, first(), _ -> {
+    void requestsNoVotesUnlessOwnVoteIsSynced() {
+        VoteRequests votes = new VoteRequests(this::send, () -> Eligibility.ALLOWED, first(), _ -> {
             throw new IOException("no disk");
         });
         RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
-        assertThatThrownBy(() -> votes.ask(request)).hasMessage("no disk");
+        assertThatThrownBy(() -> votes.requestVote(request)).hasMessage("no disk");
         assertThat(sent).isEmpty();
     }
 

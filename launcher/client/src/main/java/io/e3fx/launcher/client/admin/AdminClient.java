@@ -7,9 +7,9 @@ import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.admin.MemberFault.Effect;
-import io.e3fx.launcher.client.http.Answer;
+import io.e3fx.launcher.client.http.Response;
 import io.e3fx.launcher.client.http.Failover;
 import io.e3fx.launcher.client.http.Request;
 import io.e3fx.launcher.client.http.Transport;
@@ -40,37 +40,37 @@ public final class AdminClient implements AutoCloseable {
      */
     public AdminClient(Endpoint member, String token, ClientLimits limits) {
         this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
-        this.failover = new Failover(List.of(member), transport, (_, answer) -> answer.error(_ -> Reason.REJECTED));
+        this.failover = new Failover(List.of(member), transport, (_, response) -> response.error(_ -> Reason.REJECTED));
     }
 
     /**
      * Transfers leadership to this member and waits until it is ready.
      *
-     * @throws RefusedException with HTTP status 409 if there is no leader or this member lags too far behind
+     * @throws RejectedException with HTTP status 409 if there is no leader or this member lags too far behind
      * @throws OutcomeUnknownException if it is unknown whether leadership was transferred
      */
     public void lead() throws EtcdException, InterruptedException {
-        var _ = failover.ask(Request.of(Request.Method.POST, PATH + "leader"), Answer::text);
+        var _ = failover.execute(Request.of(Request.Method.POST, PATH + "leader"), Response::text);
     }
 
     /**
      * Takes a snapshot that includes all committed writes, and returns its temporary location on the member.
      *
-     * @throws RefusedException with HTTP status 409 if the member has no quorum
+     * @throws RejectedException with HTTP status 409 if the member has no quorum
      */
     public Path snapshot() throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
-        return ask(request, json -> Path.of(json.require("file", String.class)));
+        return execute(request, json -> Path.of(json.require("file", String.class)));
     }
 
     /** Commits a log entry that changes no key or revision, and returns when this member has applied it. */
     public void barrier() throws EtcdException, InterruptedException {
-        var _ = failover.ask(Request.of(Request.Method.POST, PATH + "barrier"), Answer::text);
+        var _ = failover.execute(Request.of(Request.Method.POST, PATH + "barrier"), Response::text);
     }
 
     /** The member's own view of the consensus. Needs no quorum. */
     public RaftStatus raft() throws EtcdException, InterruptedException {
-        JsonObject raft = ask(Request.get(PATH + "raft"), json -> json);
+        JsonObject raft = execute(Request.get(PATH + "raft"), json -> json);
         return new RaftStatus(
                 raft.text("member"),
                 Optional.of(raft.text("leader")).filter(id -> !id.isEmpty()),
@@ -84,12 +84,12 @@ public final class AdminClient implements AutoCloseable {
 
     /** The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled. */
     public Optional<String> unprotectedKeyspace() throws EtcdException, InterruptedException {
-        return ask(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
+        return execute(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
     }
 
     /** The size of the v3 store, its quota and the alarms, as this member has applied them. */
     public SpaceQuota quota() throws EtcdException, InterruptedException {
-        return ask(
+        return execute(
                 Request.get(PATH + "quota"),
                 json -> new SpaceQuota(
                         json.number("usedBytes"), json.number("quotaBytes"), json.list("alarms", String.class)));
@@ -98,21 +98,21 @@ public final class AdminClient implements AutoCloseable {
     /**
      * Returns the injected faults.
      *
-     * @throws RefusedException with HTTP status 409 if the member was started without {@code --fault-injection}
+     * @throws RejectedException with HTTP status 409 if the member was started without {@code --fault-injection}
      */
     public MemberFaults faults() throws EtcdException, InterruptedException {
-        return ask(Request.get(PATH + "faults"));
+        return execute(Request.get(PATH + "faults"));
     }
 
     /**
      * Injects an additional fault between this member and all its peers, in both directions. Injecting the same fault
      * again only resets its expiry.
      *
-     * @param lasting the time until the fault expires, from 1 ms to 1 h
-     * @throws RefusedException with HTTP status 409 if the member was started without {@code --fault-injection}, or
+     * @param duration the time until the fault expires, from 1 ms to 1 h
+     * @throws RejectedException with HTTP status 409 if the member was started without {@code --fault-injection}, or
      *     already has 64 faults
      */
-    public MemberFaults begin(Effect effect, Duration lasting) throws EtcdException, InterruptedException {
+    public MemberFaults inject(Effect effect, Duration duration) throws EtcdException, InterruptedException {
         Request request = Request.of(Request.Method.POST, PATH + "faults");
         Request complete = switch (effect) {
             case Effect.Drop() -> request.query("effect", "drop");
@@ -120,12 +120,12 @@ public final class AdminClient implements AutoCloseable {
             case Effect.Delay(Duration by) ->
                 request.query("effect", "delay").query("delayMillis", Long.toString(by.toMillis()));
         };
-        return ask(complete.query("lastingMillis", Long.toString(lasting.toMillis())));
+        return execute(complete.query("lastingMillis", Long.toString(duration.toMillis())));
     }
 
     /** Removes all faults except the clock shift. Rejected in the same cases as {@link #faults}. */
     public MemberFaults heal() throws EtcdException, InterruptedException {
-        return ask(Request.of(Request.Method.DELETE, PATH + "faults"));
+        return execute(Request.of(Request.Method.DELETE, PATH + "faults"));
     }
 
     /**
@@ -134,12 +134,12 @@ public final class AdminClient implements AutoCloseable {
      * @param shift positive or negative; zero resets the clock
      */
     public MemberFaults shiftClock(Duration shift) throws EtcdException, InterruptedException {
-        return ask(
+        return execute(
                 Request.of(Request.Method.POST, PATH + "clock").query("shiftMillis", Long.toString(shift.toMillis())));
     }
 
-    private MemberFaults ask(Request request) throws EtcdException, InterruptedException {
-        return ask(
+    private MemberFaults execute(Request request) throws EtcdException, InterruptedException {
+        return execute(
                 request,
                 json -> new MemberFaults(
                         json.list("faults", JsonObject.class).stream()
@@ -148,8 +148,8 @@ public final class AdminClient implements AutoCloseable {
                         Duration.ofMillis(json.number("clockShiftMillis"))));
     }
 
-    private <T> T ask(Request request, Function<JsonObject, T> decoder) throws EtcdException, InterruptedException {
-        return failover.ask(request, answer -> answer.object(decoder)).value();
+    private <T> T execute(Request request, Function<JsonObject, T> decoder) throws EtcdException, InterruptedException {
+        return failover.execute(request, response -> response.object(decoder)).value();
     }
 
     private static MemberFault fault(JsonObject json) {

@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.OtherClusterException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Scheduler;
 import io.e3fx.launcher.client.ServerFaultException;
@@ -31,7 +31,7 @@ public final class Failover {
     @FunctionalInterface
     public interface ErrorDecoder {
         /** Returns empty, without reading the body, if the response is not an error of the API. */
-        Optional<EtcdError> decode(Request request, Answer answer) throws IOException;
+        Optional<EtcdError> decode(Request request, Response response) throws IOException;
     }
 
     private static final int URI_TOO_LONG = 414;
@@ -66,70 +66,70 @@ public final class Failover {
     }
 
     /** Sends a request and reads the whole response. */
-    public <T> Reply<T> ask(Request request, Answer.Decoder<T> decoder) throws EtcdException, InterruptedException {
-        return ask(request, _ -> false, decoder);
+    public <T> Reply<T> execute(Request request, Response.Decoder<T> decoder) throws EtcdException, InterruptedException {
+        return execute(request, _ -> false, decoder);
     }
 
-    /** Sends a request and reads the whole response. Statuses that match {@code alsoGood} also count as success. */
-    public <T> Reply<T> ask(Request request, IntPredicate alsoGood, Answer.Decoder<T> decoder)
+    /** Sends a request and reads the whole response. Statuses that match {@code alsoAccepted} also count as success. */
+    public <T> Reply<T> execute(Request request, IntPredicate alsoAccepted, Response.Decoder<T> decoder)
             throws EtcdException, InterruptedException {
-        return attempt(request, alsoGood, answer -> {
-            try (answer) {
-                return answer.reply(decoder.decode(answer));
+        return attempt(request, alsoAccepted, response -> {
+            try (response) {
+                return response.reply(decoder.decode(response));
             }
         });
     }
 
     /** Sends a read and returns the response with its body unread. The caller closes it. */
-    public Answer open(Request request) throws EtcdException, InterruptedException {
-        return attempt(request, _ -> false, answer -> answer);
+    public Response open(Request request) throws EtcdException, InterruptedException {
+        return attempt(request, _ -> false, response -> response);
     }
 
     /** Finds a member with quorum by a linearizable read, so the reply's indexes are current. */
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
-        return ask(Request.confirmation(transport.directory()), status -> status < SERVER_FAULT, answer -> {
-            answer.text();
+        return execute(Request.confirmation(transport.directory()), status -> status < SERVER_FAULT, response -> {
+            response.text();
             return true;
         });
     }
 
-    private <T> T attempt(Request request, IntPredicate alsoGood, Answer.Decoder<T> use)
+    private <T> T attempt(Request request, IntPredicate alsoAccepted, Response.Decoder<T> use)
             throws EtcdException, InterruptedException {
         checkSendable(request);
-        return rotation.ask(request.isRead(), endpoint -> {
+        return rotation.execute(request.isRead(), endpoint -> {
             if (!request.isRead()) {
                 confirm(endpoint);
             }
-            Answer answer = send(endpoint, request);
-            if (!answer.isSuccess() && !alsoGood.test(answer.status())) {
-                throw failure(request, answer);
+            Response response = send(endpoint, request);
+            if (!response.isSuccess() && !alsoAccepted.test(response.status())) {
+                throw failure(request, response);
             }
-            return use.decode(answer);
+            return use.decode(response);
         });
     }
 
     /** Sends a request, and fails if another cluster responds. */
-    private Answer send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+    private Response send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
         long newestIndex = cluster.map(ClusterIdentity::newestIndex).orElse(0L);
         try {
-            Answer answer = transport.send(endpoint, request);
+            Response response = transport.send(endpoint, request);
             if (cluster.isPresent()) {
-                boolean tellsIndex = answer.isSuccess() || answer.status() == NOT_FOUND;
-                Reply<Request> reply = answer.reply(request);
+                boolean hasIndex = response.isSuccess() || response.status() == NOT_FOUND;
+                Reply<Request> reply = response.reply(request);
                 try {
                     cluster.get()
-                            .answered(
+                            .recordResponse(
                                     endpoint,
                                     reply.clusterId(),
-                                    tellsIndex ? reply.etcdIndex() : OptionalLong.empty(),
+                                    hasIndex ? reply.etcdIndex() : OptionalLong.empty(),
                                     request.isQuorumRead() ? newestIndex : 0);
                 } catch (OtherClusterException e) {
-                    answer.close();
+                    response.close();
                     throw e;
                 }
             }
-            return answer;
+            return response;
         } catch (IOException e) {
             cluster.ifPresent(ours -> ours.lost(endpoint));
             throw e;
@@ -144,16 +144,16 @@ public final class Failover {
      */
     private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = transport.cluster();
-        if (cluster.isEmpty() || cluster.get().vouchesFor(endpoint)) {
+        if (cluster.isEmpty() || cluster.get().isVerified(endpoint)) {
             return;
         }
-        Request question = Request.confirmation(transport.directory());
-        try (Answer answer = send(endpoint, question)) {
-            if (answer.status() >= SERVER_FAULT) {
-                throw failure(question, answer);
+        Request probe = Request.confirmation(transport.directory());
+        try (Response response = send(endpoint, probe)) {
+            if (response.status() >= SERVER_FAULT) {
+                throw failure(probe, response);
             }
             // Drain the body so that the write reuses this connection.
-            answer.text();
+            response.text();
             cluster.get().confirmed(endpoint);
         } catch (NotSentException e) {
             throw e;
@@ -171,42 +171,42 @@ public final class Failover {
      * @return the exception to throw to the client's caller
      * @throws IOException if another endpoint might succeed
      */
-    private EtcdException failure(Request request, Answer answer) throws IOException {
-        try (answer) {
-            boolean isServerFault = answer.status() >= SERVER_FAULT;
-            Optional<EtcdError> decoded = errors.decode(request, answer);
+    private EtcdException failure(Request request, Response response) throws IOException {
+        try (response) {
+            boolean isServerFault = response.status() >= SERVER_FAULT;
+            Optional<EtcdError> decoded = errors.decode(request, response);
             if (decoded.isEmpty()) {
-                String text = answer.text();
+                String text = response.text();
                 String shown = text.length() > MAX_SHOWN_TEXT ? text.substring(0, MAX_SHOWN_TEXT) + "…" : text;
                 if (isServerFault) {
-                    throw new ServerFaultException(answer.status(), "HTTP " + answer.status() + ": " + shown);
+                    throw new ServerFaultException(response.status(), "HTTP " + response.status() + ": " + shown);
                 }
                 return new UnexpectedReplyException(
-                        answer.endpoint(), answer.status(), shown.isEmpty() ? "empty response body" : shown);
+                        response.endpoint(), response.status(), shown.isEmpty() ? "empty response body" : shown);
             }
             EtcdError error = decoded.get();
             if (!isServerFault) {
-                return new RefusedException(error, answer.endpoint());
+                return new RejectedException(error, response.endpoint());
             }
             if (!request.isRead()) {
-                return new OutcomeUnknownException(answer.endpoint(), error);
+                return new OutcomeUnknownException(response.endpoint(), error);
             }
             throw new ServerFaultException(error);
         }
     }
 
     /** Rejects an overlong request locally. Members would close the connection, which looks like an outage. */
-    private void checkSendable(Request request) throws RefusedException {
+    private void checkSendable(Request request) throws RejectedException {
         if (request.target().length() > transport.limits().maxTargetBytes()) {
-            throw refusedHere(URI_TOO_LONG, "the key is too long for an HTTP request");
+            throw rejectedLocally(URI_TOO_LONG, "the key is too long for an HTTP request");
         }
         if (!request.isEncodable()) {
-            throw refusedHere(BAD_REQUEST, "the text contains an unpaired surrogate, which cannot be encoded as UTF-8");
+            throw rejectedLocally(BAD_REQUEST, "the text contains an unpaired surrogate, which cannot be encoded as UTF-8");
         }
     }
 
-    private RefusedException refusedHere(int status, String message) {
-        return new RefusedException(
+    private RejectedException rejectedLocally(int status, String message) {
+        return new RejectedException(
                 EtcdError.of(Reason.REJECTED, status, message), endpoints().getFirst());
     }
 }

@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.HttpChannel;
-import io.e3fx.launcher.client.NoAnswerException;
+import io.e3fx.launcher.client.NoResponseException;
 import io.e3fx.launcher.client.NotSentException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -59,9 +59,9 @@ final class JdkChannel implements HttpChannel {
     public Head send(Message message, Duration timeout, HttpResponse.BodySubscriber<?> responseBody)
             throws IOException, InterruptedException {
         HttpRequest request = request(message);
-        Future<? extends HttpResponse<?>> answer = begin(request, responseBody);
+        Future<? extends HttpResponse<?>> pending = begin(request, responseBody);
         try {
-            HttpResponse<?> response = answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            HttpResponse<?> response = pending.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             Optional<String> failure = proxy.flatMap(own -> own.failure(response));
             if (failure.isPresent()) {
 
@@ -69,11 +69,11 @@ final class JdkChannel implements HttpChannel {
             }
             return new Head(response.statusCode(), response.headers());
         } catch (InterruptedException e) {
-            answer.cancel(true);
+            pending.cancel(true);
             throw e;
         } catch (TimeoutException e) {
-            answer.cancel(true);
-            throw new NoAnswerException(timeout, e);
+            pending.cancel(true);
+            throw new NoResponseException(timeout, e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (proxy.isPresent() && TunnelProxy.isRejectedConnect(cause)) {
@@ -84,7 +84,7 @@ final class JdkChannel implements HttpChannel {
                     || cause instanceof SSLHandshakeException) {
                 throw new NotSentException(FailureText.of(cause), cause);
             }
-            throw new IOException(FailureText.of(cause) + refusalOverTls(request, cause), cause);
+            throw new IOException(FailureText.of(cause) + rejectionOverTls(request, cause), cause);
         }
     }
 
@@ -92,7 +92,7 @@ final class JdkChannel implements HttpChannel {
      * In TLS 1.3, a server rejects a client certificate after the handshake, when the request is already in flight. Its
      * alert may be lost when it aborts the connection (RFC 8446 section 4.4.2.4), so the cause can only be guessed.
      */
-    private static String refusalOverTls(HttpRequest request, Throwable cause) {
+    private static String rejectionOverTls(HttpRequest request, Throwable cause) {
         return "https".equals(request.uri().getScheme()) && FailureText.isCut(cause)
                 ? "; the server may require a valid client certificate"
                 : "";

@@ -18,9 +18,9 @@ public final class JsonLines<T> {
     private int filled;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    public JsonLines(Answer answer, JsonBody.Reader<T> reader) {
-        this.body = answer.body();
-        this.maxEventBytes = answer.limits().maxEventBytes();
+    public JsonLines(Response response, JsonBody.Reader<T> reader) {
+        this.body = response.body();
+        this.maxEventBytes = response.limits().maxEventBytes();
         this.reader = reader;
     }
 

@@ -67,9 +67,9 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
         int mark = target.indexOf('?');
         String path = decode(mark < 0 ? target : target.substring(0, mark), false);
         SortedMap<String, String> query = mark < 0 ? new TreeMap<>() : parameters(target.substring(mark + 1));
-        Optional<Body> kept = body.map(
+        Optional<Body> content = body.map(
                 text -> text.stripLeading().startsWith("{") ? new Body.Json(text) : new Body.Form(parameters(text)));
-        return new RawRequest(method.toUpperCase(Locale.ROOT), path, query, kept);
+        return new RawRequest(method.toUpperCase(Locale.ROOT), path, query, content);
     }
 
     /** Returns a copy with an additional query parameter. */
@@ -112,7 +112,7 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
     }
 
     public Request request() {
-        return new Request(Request.Method.valueOf(method), path, query, body.map(kept -> switch (kept) {
+        return new Request(Request.Method.valueOf(method), path, query, body.map(content -> switch (content) {
             case Body.Form form -> new Request.Body.Form(form.parameters());
             case Body.Json json -> new Request.Body.Json(json.text());
         }));

@@ -74,36 +74,36 @@ public final class Transport implements AutoCloseable {
      * @throws NotSentException if the member cannot have received the request
      * @throws IOException if it may have
      */
-    Answer send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+    Response send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         URI url = URI.create(endpoint + request.target());
         options.listener().sending(request.method().name(), url, request.body().map(Request.Body::text));
-        long began = scheduler().nanoTime();
+        long startedAt = scheduler().nanoTime();
         try {
-            Answer response = exchange(endpoint, request);
-            tell(request, url, began, OptionalInt.of(response.status()), null);
+            Response response = exchange(endpoint, request);
+            notifyListener(request, url, startedAt, OptionalInt.of(response.status()), null);
             return response;
         } catch (IOException e) {
             String problem = Optional.ofNullable(e.getMessage()).orElse("no response");
-            tell(request, url, began, OptionalInt.empty(), problem);
+            notifyListener(request, url, startedAt, OptionalInt.empty(), problem);
             throw e;
         } catch (InterruptedException e) {
-            tell(request, url, began, OptionalInt.empty(), "cancelled");
+            notifyListener(request, url, startedAt, OptionalInt.empty(), "cancelled");
             throw e;
         }
     }
 
-    private void tell(Request request, URI url, long beganNanos, OptionalInt status, @Nullable String problem) {
+    private void notifyListener(Request request, URI url, long startNanos, OptionalInt status, @Nullable String problem) {
         options.listener()
                 .ended(new Exchange(
                         request.method().name(),
                         url,
                         request.body().map(Request.Body::text),
-                        scheduler().since(beganNanos),
+                        scheduler().since(startNanos),
                         status,
                         Optional.ofNullable(problem)));
     }
 
-    private Answer exchange(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+    private Response exchange(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         Map<String, String> headers = new HashMap<>();
         request.body().ifPresent(body -> headers.put("Content-Type", body.contentType()));
         authorization.ifPresent(value -> headers.put("Authorization", value));
@@ -115,8 +115,8 @@ public final class Transport implements AutoCloseable {
                 request.body().map(Request.Body::text));
         BodyStream body = new BodyStream(options.scheduler(), limits.idleTimeout());
         try {
-            HttpChannel.Head head = channel.send(message, limits.answerTimeout(), body);
-            return new Answer(endpoint, head.status(), head.headers(), body, limits);
+            HttpChannel.Head head = channel.send(message, limits.responseTimeout(), body);
+            return new Response(endpoint, head.status(), head.headers(), body, limits);
         } catch (IOException | InterruptedException e) {
             body.close();
             throw e;

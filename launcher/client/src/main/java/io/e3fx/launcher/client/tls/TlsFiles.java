@@ -134,7 +134,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
             Path keyFile = key.orElse(certificate.get());
             List<X509Certificate> chain = certificates(certificate.get());
             PrivateKey privateKey = Pem.privateKey(keyFile, password);
-            if (!areTogether(privateKey, chain.getFirst())) {
+            if (!isKeyPair(privateKey, chain.getFirst())) {
                 throw new IOException(keyFile + ": the key does not match the certificate " + certificate.get());
             }
             store.setKeyEntry("client", privateKey, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
@@ -184,7 +184,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
     }
 
     /** Whether the certificate verifies a signature made with the key. Unsupported algorithms are assumed to match. */
-    private static boolean areTogether(PrivateKey key, X509Certificate certificate) {
+    private static boolean isKeyPair(PrivateKey key, X509Certificate certificate) {
         String kind = certificate.getPublicKey().getAlgorithm();
         if (!key.getAlgorithm().equals(kind)) {
             return false;
@@ -218,7 +218,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
             trusted.addAll(certificates(trustedCa.get()));
         } else {
             trusted.addAll(ofJava());
-            trusted.addAll(SystemAuthorities.certificates());
+            trusted.addAll(SystemTrustStore.certificates());
         }
         KeyStore store = emptyStore();
         for (int i = 0; i < trusted.size(); i++) {

@@ -4,7 +4,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.User;
-import io.e3fx.launcher.client.http.Answer;
+import io.e3fx.launcher.client.http.Response;
 import io.e3fx.launcher.client.http.Failover;
 import io.e3fx.launcher.client.http.Request;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class AuthClient {
     }
 
     public Reply<Boolean> isEnabled() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/auth/enable"), answer -> answer.object(AuthCodec::enabled));
+        return failover.execute(Request.get("/v2/auth/enable"), response -> response.object(AuthCodec::enabled));
     }
 
     /** Enables authentication. Rejected if it is already enabled or there is no {@code root} user. */
@@ -47,12 +47,12 @@ public final class AuthClient {
 
     /** All users, in the order of their names. */
     public Reply<List<User>> users() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/auth/users"), answer -> answer.object(AuthCodec::users));
+        return failover.execute(Request.get("/v2/auth/users"), response -> response.object(AuthCodec::users));
     }
 
     /** Reads a user. Rejected if one of the user's roles does not exist. */
     public Reply<User> user(String name) throws EtcdException, InterruptedException {
-        return failover.ask(Request.get(userPath(name)), answer -> answer.object(AuthCodec::user));
+        return failover.execute(Request.get(userPath(name)), response -> response.object(AuthCodec::user));
     }
 
     /**
@@ -70,67 +70,67 @@ public final class AuthClient {
 
     /** Grants roles, which need not exist. Rejected if the user already has one of them. */
     public Reply<User> grantRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                 put(userPath(name), AuthCodec.userWithRoles(name, "grant", roles)),
-                answer -> answer.object(AuthCodec::user));
+                response -> response.object(AuthCodec::user));
     }
 
     /** Revokes roles. Rejected if the user lacks one of them. */
     public Reply<User> revokeRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                 put(userPath(name), AuthCodec.userWithRoles(name, "revoke", roles)),
-                answer -> answer.object(AuthCodec::user));
+                response -> response.object(AuthCodec::user));
     }
 
     public Reply<String> removeUser(String name) throws EtcdException, InterruptedException {
-        return failover.ask(Request.of(Request.Method.DELETE, userPath(name)), answer -> removed(answer, name));
+        return failover.execute(Request.of(Request.Method.DELETE, userPath(name)), response -> removed(response, name));
     }
 
     /** Returns all roles sorted by name, always including {@code root}. */
     public Reply<List<AuthRole>> roles() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/auth/roles"), answer -> answer.object(AuthCodec::roles));
+        return failover.execute(Request.get("/v2/auth/roles"), response -> response.object(AuthCodec::roles));
     }
 
     public Reply<AuthRole> role(String name) throws EtcdException, InterruptedException {
-        return failover.ask(Request.get(rolePath(name)), answer -> answer.object(AuthCodec::role));
+        return failover.execute(Request.get(rolePath(name)), response -> response.object(AuthCodec::role));
     }
 
     /** Creates a role without permissions. Rejected if the role already exists. */
     public Reply<AuthRole> createRole(String name) throws EtcdException, InterruptedException {
-        return failover.ask(put(rolePath(name), AuthCodec.emptyRole(name)), answer -> answer.object(AuthCodec::role));
+        return failover.execute(put(rolePath(name), AuthCodec.emptyRole(name)), response -> response.object(AuthCodec::role));
     }
 
     /** Grants permissions. Rejected if the role already has one of them. */
     public Reply<AuthRole> grant(String name, Access access, List<String> patterns)
             throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                 put(rolePath(name), AuthCodec.roleChange(name, "grant", access, patterns)),
-                answer -> answer.object(AuthCodec::role));
+                response -> response.object(AuthCodec::role));
     }
 
     /** Revokes permissions. Rejected if the role has none of them. */
     public Reply<AuthRole> revoke(String name, Access access, List<String> patterns)
             throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                 put(rolePath(name), AuthCodec.roleChange(name, "revoke", access, patterns)),
-                answer -> answer.object(AuthCodec::role));
+                response -> response.object(AuthCodec::role));
     }
 
     /** Deletes a role, but does not remove its name from users' role lists. */
     public Reply<String> removeRole(String name) throws EtcdException, InterruptedException {
-        return failover.ask(Request.of(Request.Method.DELETE, rolePath(name)), answer -> removed(answer, name));
+        return failover.execute(Request.of(Request.Method.DELETE, rolePath(name)), response -> removed(response, name));
     }
 
     private Reply<Put> putPassword(String name, String json) throws EtcdException, InterruptedException {
-        return failover.ask(put(userPath(name), json), answer -> {
-            answer.text();
-            return answer.status() == CREATED ? Put.CREATED : Put.CHANGED;
+        return failover.execute(put(userPath(name), json), response -> {
+            response.text();
+            return response.status() == CREATED ? Put.CREATED : Put.CHANGED;
         });
     }
 
     private Reply<Boolean> switchTo(Request.Method method) throws EtcdException, InterruptedException {
-        return failover.ask(Request.of(method, "/v2/auth/enable"), answer -> {
-            answer.text();
+        return failover.execute(Request.of(method, "/v2/auth/enable"), response -> {
+            response.text();
             return method == Request.Method.PUT;
         });
     }
@@ -139,8 +139,8 @@ public final class AuthClient {
         return Request.of(Request.Method.PUT, path).json(json);
     }
 
-    private static String removed(Answer answer, String name) throws java.io.IOException {
-        answer.text();
+    private static String removed(Response response, String name) throws java.io.IOException {
+        response.text();
         return name;
     }
 

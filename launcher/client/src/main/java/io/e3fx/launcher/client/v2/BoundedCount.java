@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyCount;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -44,7 +44,7 @@ final class BoundedCount implements Listing {
     private void readBelow(Key directory) throws EtcdException, InterruptedException {
         try {
             read(directory);
-        } catch (RefusedException _) {
+        } catch (RejectedException _) {
             isComplete = false;
         }
     }
@@ -52,9 +52,9 @@ final class BoundedCount implements Listing {
     private void read(Key directory) throws EtcdException, InterruptedException {
         try {
             var _ = member.list(directory, this);
-        } catch (RefusedException refused) {
-            if (!refused.error().is(ErrorCode.KEY_NOT_FOUND)) {
-                throw refused;
+        } catch (RejectedException rejected) {
+            if (!rejected.error().is(ErrorCode.KEY_NOT_FOUND)) {
+                throw rejected;
             }
         }
     }

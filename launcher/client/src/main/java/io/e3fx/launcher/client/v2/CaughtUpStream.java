@@ -3,7 +3,7 @@ package io.e3fx.launcher.client.v2;
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
 
     /** With more events, reloading the keys is faster than fetching each event. */
-    private static final long MOST_EVENTS = 300;
+    private static final long MAX_EVENTS = 300;
 
     private static final int BAD_REQUEST = 400;
 
@@ -28,11 +28,11 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
         boolean isOpen = false;
         try {
             long until = stream.start().etcdIndex().orElse(0);
-            if (since > until + 1 || until - since > MOST_EVENTS) {
-                throw new RefusedException(cleared(since, until), stream.start().endpoint());
+            if (since > until + 1 || until - since > MAX_EVENTS) {
+                throw new RejectedException(cleared(since, until), stream.start().endpoint());
             }
             List<Event> missed = new ArrayList<>();
-            PastEvents.tell(
+            PastEvents.replay(
                     client.via(stream.start().endpoint()),
                     stream.start().value().from(since),
                     until,

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.KeyAccess;
 import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.KeyRange;
 import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Scan;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -53,7 +53,7 @@ public final class DirectoryWalk {
         Optional<KeyNode> node = list(path, response, isBelow);
         if (node.isEmpty()) {
             if (isTop && !isBelow) {
-                throw RefusedException.notFound(path);
+                throw RejectedException.notFound(path);
             }
             response.begin();
         } else if (node.get().isDirectory()) {
@@ -74,7 +74,7 @@ public final class DirectoryWalk {
             return keys.list(path, response).node();
         } catch (SinkException aborted) {
             throw aborted.failure;
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             if (!skipsUnreadable || !rejected.is(EtcdException.Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }

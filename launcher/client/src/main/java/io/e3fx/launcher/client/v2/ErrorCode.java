@@ -2,7 +2,7 @@ package io.e3fx.launcher.client.v2;
 
 import io.e3fx.launcher.client.EtcdError;
 import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.http.Answer;
+import io.e3fx.launcher.client.http.Response;
 import io.e3fx.launcher.client.http.Request;
 import java.io.IOException;
 import java.util.Optional;
@@ -49,10 +49,10 @@ public final class ErrorCode {
                 OptionalLong.empty());
     }
 
-    static Optional<EtcdError> decode(Request request, Answer answer) throws IOException {
+    static Optional<EtcdError> decode(Request request, Response response) throws IOException {
         // A response to HEAD has no body.
-        return request.method() == Request.Method.HEAD && answer.status() == HTTP_UNAUTHORIZED
+        return request.method() == Request.Method.HEAD && response.status() == HTTP_UNAUTHORIZED
                 ? Optional.of(unauthorized())
-                : answer.error(ErrorCode::reason);
+                : response.error(ErrorCode::reason);
     }
 }

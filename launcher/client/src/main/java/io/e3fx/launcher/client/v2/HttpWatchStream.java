@@ -8,7 +8,7 @@ import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.launcher.client.http.Answer;
+import io.e3fx.launcher.client.http.Response;
 import io.e3fx.launcher.client.http.JsonLines;
 import java.io.IOException;
 import java.util.List;
@@ -17,15 +17,15 @@ import java.util.Optional;
 /** A watch over a streaming HTTP response. */
 final class HttpWatchStream implements WatchStream {
 
-    private final Answer answer;
+    private final Response response;
     private final Reply<Watch> start;
     private final JsonLines<Event> lines;
 
-    HttpWatchStream(Answer answer, Watch watch) {
-        this.answer = answer;
-        this.start = answer.reply(watch);
-        answer.body().idleTimeout(Optional.empty());
-        this.lines = new JsonLines<>(answer, KeysCodec::event);
+    HttpWatchStream(Response response, Watch watch) {
+        this.response = response;
+        this.start = response.reply(watch);
+        response.body().idleTimeout(Optional.empty());
+        this.lines = new JsonLines<>(response, KeysCodec::event);
     }
 
     @Override
@@ -35,13 +35,13 @@ final class HttpWatchStream implements WatchStream {
 
     @Override
     public Optional<Event> next() throws EtcdException, InterruptedException {
-        if (answer.body().isClosed()) {
+        if (response.body().isClosed()) {
             return Optional.empty();
         }
         try {
             return lines.next();
         } catch (IOException e) {
-            boolean closedHere = answer.body().isClosed();
+            boolean closedHere = response.body().isClosed();
             close();
             if (EndpointRotation.isInterruption(e)) {
                 throw EndpointRotation.interruption(e);
@@ -49,12 +49,12 @@ final class HttpWatchStream implements WatchStream {
             if (closedHere) {
                 return Optional.empty();
             }
-            throw new UnavailableException(List.of(Attempt.of(answer.endpoint(), e)), e);
+            throw new UnavailableException(List.of(Attempt.of(response.endpoint(), e)), e);
         }
     }
 
     @Override
     public void close() {
-        answer.close();
+        response.close();
     }
 }

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
-import io.e3fx.launcher.client.http.Answer;
+import io.e3fx.launcher.client.http.Response;
 import io.e3fx.launcher.client.http.Failover;
 import io.e3fx.launcher.client.http.JsonLines;
 import io.e3fx.launcher.client.http.Request;
@@ -27,22 +27,22 @@ record LongPoll(Failover failover) {
 
     /** See {@link V2Client#poll}. */
     Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
-        try (Answer answer = failover.open(request(watch))) {
-            answer.body().idleTimeout(Optional.of(maxWait));
-            JsonLines<Event> lines = new JsonLines<>(answer, KeysCodec::event);
+        try (Response response = failover.open(request(watch))) {
+            response.body().idleTimeout(Optional.of(maxWait));
+            JsonLines<Event> lines = new JsonLines<>(response, KeysCodec::event);
             try {
                 Optional<Event> event = lines.next();
                 if (event.isEmpty()) {
                     throw new IOException("the member closed the watch");
                 }
-                return answer.reply(event);
+                return response.reply(event);
             } catch (SocketTimeoutException e) {
                 if (lines.isBetweenEvents()) {
-                    return answer.reply(Optional.empty());
+                    return response.reply(Optional.empty());
                 }
-                throw lost(answer, e);
+                throw lost(response, e);
             } catch (IOException e) {
-                throw lost(answer, e);
+                throw lost(response, e);
             }
         }
     }
@@ -52,23 +52,23 @@ record LongPoll(Failover failover) {
         Watch next = watch;
         int shortLived = 0;
         while (true) {
-            long begun = failover.scheduler().nanoTime();
-            try (Answer answer = failover.open(request(next))) {
-                answer.body().idleTimeout(Optional.empty());
-                OptionalLong etcdIndex = answer.reply(next).etcdIndex();
+            long started = failover.scheduler().nanoTime();
+            try (Response response = failover.open(request(next))) {
+                response.body().idleTimeout(Optional.empty());
+                OptionalLong etcdIndex = response.reply(next).etcdIndex();
                 if (next.waitIndex().isEmpty() && etcdIndex.isPresent()) {
                     next = next.from(etcdIndex.getAsLong() + 1);
                 }
                 try {
-                    Optional<Event> event = new JsonLines<>(answer, KeysCodec::event).next();
+                    Optional<Event> event = new JsonLines<>(response, KeysCodec::event).next();
                     if (event.isPresent()) {
-                        return answer.reply(event.get());
+                        return response.reply(event.get());
                     }
                     throw new IOException("the member closed the watch");
                 } catch (IOException e) {
-                    boolean isShort = failover.scheduler().nanoTime() - begun < SHORT_WATCH.toNanos();
+                    boolean isShort = failover.scheduler().nanoTime() - started < SHORT_WATCH.toNanos();
                     shortLived = isShort ? shortLived + 1 : 0;
-                    UnavailableException lost = lost(answer, e);
+                    UnavailableException lost = lost(response, e);
                     if (shortLived >= MAX_SHORT_WATCHES) {
                         throw lost;
                     }
@@ -90,10 +90,10 @@ record LongPoll(Failover failover) {
                 : request;
     }
 
-    private static UnavailableException lost(Answer answer, IOException e) throws InterruptedException {
+    private static UnavailableException lost(Response response, IOException e) throws InterruptedException {
         if (EndpointRotation.isInterruption(e)) {
             throw EndpointRotation.interruption(e);
         }
-        return new UnavailableException(List.of(Attempt.of(answer.endpoint(), e)), e);
+        return new UnavailableException(List.of(Attempt.of(response.endpoint(), e)), e);
     }
 }

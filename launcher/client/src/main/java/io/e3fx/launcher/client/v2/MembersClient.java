@@ -36,9 +36,9 @@ public final class MembersClient {
      * @param peerUrls at least one; rejected with HTTP status 409 if one is already in use
      */
     public Reply<Member> add(List<URI> peerUrls) throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                 Request.of(Request.Method.POST, "/v2/members").json(ClusterCodec.peers(peerUrls)),
-                answer -> answer.object(ClusterCodec::member));
+                response -> response.object(ClusterCodec::member));
     }
 
     /**
@@ -48,9 +48,9 @@ public final class MembersClient {
      * @param peerUrls at least one; rejected with HTTP status 409 if another member uses one
      */
     public Reply<String> update(String id, List<URI> peerUrls) throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.of(Request.Method.PUT, "/v2/members/" + id).json(ClusterCodec.peers(peerUrls)), answer -> {
-                    answer.text();
+        return failover.execute(
+                Request.of(Request.Method.PUT, "/v2/members/" + id).json(ClusterCodec.peers(peerUrls)), response -> {
+                    response.text();
                     return id;
                 });
     }
@@ -61,10 +61,10 @@ public final class MembersClient {
      * @param id the member ID; rejected with HTTP status 404 if it never existed
      */
     public Reply<Removal> remove(String id) throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.of(Request.Method.DELETE, "/v2/members/" + id), status -> status == GONE, answer -> {
-                    answer.text();
-                    return answer.isSuccess() ? Removal.REMOVED : Removal.WAS_REMOVED;
+        return failover.execute(
+                Request.of(Request.Method.DELETE, "/v2/members/" + id), status -> status == GONE, response -> {
+                    response.text();
+                    return response.isSuccess() ? Removal.REMOVED : Removal.WAS_REMOVED;
                 });
     }
 }

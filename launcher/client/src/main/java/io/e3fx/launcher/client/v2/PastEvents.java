@@ -20,7 +20,7 @@ final class PastEvents {
      *
      * @param until an index that the member has already applied
      */
-    static void tell(V2Client member, Watch watch, long until, Consumer<? super Event> sink)
+    static void replay(V2Client member, Watch watch, long until, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
         long next = watch.waitIndex().orElseThrow();
         while (next <= until) {

@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.User;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Adapts v2 users and roles to the model that both APIs share. Thread-safe. */
 final class V2AccountAccess implements AccountAccess {
 
-    private static final String ALL_THAT_BEGIN_SO = "*";
+    private static final String WILDCARD = "*";
     private static final int UNAUTHORIZED = 401;
     private static final int CONFLICT = 409;
 
@@ -38,9 +38,9 @@ final class V2AccountAccess implements AccountAccess {
                     Accounts.Scope.ALL,
                     auth.users().value(),
                     auth.roles().value().stream().map(V2AccountAccess::role).toList());
-        } catch (RefusedException refused) {
-            if (refused.error().httpStatus() != UNAUTHORIZED) {
-                throw refused;
+        } catch (RejectedException rejected) {
+            if (rejected.error().httpStatus() != UNAUTHORIZED) {
+                throw rejected;
             }
             return new Accounts(isOn, Accounts.Scope.NONE, List.of(), List.of());
         }
@@ -64,7 +64,7 @@ final class V2AccountAccess implements AccountAccess {
     }
 
     private static Keys keys(String pattern) {
-        return pattern.endsWith(ALL_THAT_BEGIN_SO)
+        return pattern.endsWith(WILDCARD)
                 ? new Keys.Prefix(Bytes.of(pattern.substring(0, pattern.length() - 1)))
                 : new Keys.Key(Bytes.of(pattern));
     }
@@ -72,7 +72,7 @@ final class V2AccountAccess implements AccountAccess {
     private static String pattern(Keys keys) {
         return switch (keys) {
             case Keys.Key(Bytes name) -> name.text();
-            case Keys.Prefix(Bytes start) -> start.text() + ALL_THAT_BEGIN_SO;
+            case Keys.Prefix(Bytes start) -> start.text() + WILDCARD;
             case Keys.Range _ -> throw new IllegalArgumentException("the v2 API does not support key ranges");
         };
     }
@@ -83,7 +83,7 @@ final class V2AccountAccess implements AccountAccess {
             case AccountChange.Enable() -> auth.enable();
             case AccountChange.Disable() -> auth.disable();
             case AccountChange.AddUser(var user) -> {
-                refuseIfThere(user.user());
+                rejectIfExists(user.user());
                 yield auth.putUser(user.user(), user.password());
             }
             case AccountChange.SetPassword(var user) -> auth.changePassword(user.user(), user.password());
@@ -92,17 +92,17 @@ final class V2AccountAccess implements AccountAccess {
             case AccountChange.RevokeRole(String user, String role) -> auth.revokeRoles(user, List.of(role));
             case AccountChange.AddRole(String name) -> auth.createRole(name);
             case AccountChange.RemoveRole(String name) -> auth.removeRole(name);
-            case AccountChange.Allow(String role, Permission permission) -> allow(role, permission);
-            case AccountChange.Forbid(String role, Permission permission) ->
+            case AccountChange.GrantPermission(String role, Permission permission) -> allow(role, permission);
+            case AccountChange.RevokePermission(String role, Permission permission) ->
                 auth.revoke(role, permission.access(), List.of(pattern(permission.keys())));
         };
     }
 
     /** Rejects an existing name, because the server would otherwise change that user's password. */
-    private void refuseIfThere(String name) throws EtcdException, InterruptedException {
+    private void rejectIfExists(String name) throws EtcdException, InterruptedException {
         Reply<List<User>> users = auth.users();
         if (users.value().stream().anyMatch(user -> user.name().equals(name))) {
-            throw new RefusedException(
+            throw new RejectedException(
                     EtcdError.of(Reason.REJECTED, CONFLICT, "auth: User " + name + " already exists."),
                     users.endpoint());
         }

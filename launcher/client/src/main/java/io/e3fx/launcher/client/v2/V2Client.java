@@ -17,14 +17,14 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.launcher.client.http.Answer;
+import io.e3fx.launcher.client.http.Response;
 import io.e3fx.launcher.client.http.Failover;
 import io.e3fx.launcher.client.http.JsonBody;
 import io.e3fx.launcher.client.http.RawReply;
@@ -99,14 +99,14 @@ public final class V2Client implements ClusterClient {
      * definitely not sent.
      */
     public RawReply send(RawRequest request) throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                         request.request(),
                         _ -> true,
-                        answer -> new RawReply(
-                                answer.endpoint(),
-                                answer.status(),
-                                answer.headers().map(),
-                                answer.text()))
+                        response -> new RawReply(
+                                response.endpoint(),
+                                response.status(),
+                                response.headers().map(),
+                                response.text()))
                 .value();
     }
 
@@ -116,7 +116,7 @@ public final class V2Client implements ClusterClient {
         for (ReadOption option : Arrays.asList(options)) {
             request = request.query(option.parameter(), "true");
         }
-        return failover.ask(request, answer -> answer.json(KeysCodec::event).node());
+        return failover.execute(request, response -> response.json(KeysCodec::event).node());
     }
 
     @Override
@@ -126,18 +126,18 @@ public final class V2Client implements ClusterClient {
 
     /** Reads a key, or a directory whose children are streamed to the listing. */
     Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
-        return failover.ask(Request.ofDirectory(Request.Method.GET, asked(directory)), answer -> {
+        return failover.execute(Request.ofDirectory(Request.Method.GET, requestPath(directory)), response -> {
             listing.begin();
-            return answer.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
+            return response.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
         });
     }
 
     @Override
     public Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.ofDirectory(Request.Method.HEAD, asked(key)), status -> status == NOT_FOUND, answer -> {
-                    answer.text();
-                    return answer.isSuccess();
+        return failover.execute(
+                Request.ofDirectory(Request.Method.HEAD, requestPath(key)), status -> status == NOT_FOUND, response -> {
+                    response.text();
+                    return response.isSuccess();
                 });
     }
 
@@ -278,7 +278,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException {
-        WatchStream stream = stream(Watch.subtree(Key.of(asked(directory))));
+        WatchStream stream = stream(Watch.subtree(Key.of(requestPath(directory))));
         return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
     }
 
@@ -294,7 +294,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/members"), answer -> answer.object(ClusterCodec::members));
+        return failover.execute(Request.get("/v2/members"), response -> response.object(ClusterCodec::members));
     }
 
     /** Returns the leader; absent if no responding member knows one. */
@@ -304,7 +304,7 @@ public final class V2Client implements ClusterClient {
         for (Endpoint endpoint : endpoints()) {
             try {
                 Reply<Optional<Member>> reply = new Failover(List.of(endpoint), transport, ErrorCode::decode)
-                        .ask(Request.get("/v2/members/leader"), status -> status == UNAVAILABLE, V2Client::leader);
+                        .execute(Request.get("/v2/members/leader"), status -> status == UNAVAILABLE, V2Client::leader);
                 if (reply.value().isPresent()) {
                     return reply;
                 }
@@ -334,32 +334,32 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/v2/stats/self"), answer -> answer.object(ClusterCodec::stats));
+        return failover.execute(Request.get("/v2/stats/self"), response -> response.object(ClusterCodec::stats));
     }
 
     /** Returns the version of the responding member. */
     public Reply<ServerVersion> version() throws EtcdException, InterruptedException {
-        return failover.ask(Request.get("/version"), answer -> answer.object(ClusterCodec::version));
+        return failover.execute(Request.get("/version"), response -> response.object(ClusterCodec::version));
     }
 
     /** Checks whether the responding member is connected to a leader. Ignores NOSPACE, which does not affect v2. */
     public Reply<Health> health() throws EtcdException, InterruptedException {
-        return failover.ask(
-                Request.get("/health").query("exclude", "NOSPACE"), status -> status == UNAVAILABLE, answer -> {
-                    answer.text();
-                    return answer.isSuccess() ? Health.HEALTHY : Health.UNHEALTHY;
+        return failover.execute(
+                Request.get("/health").query("exclude", "NOSPACE"), status -> status == UNAVAILABLE, response -> {
+                    response.text();
+                    return response.isSuccess() ? Health.HEALTHY : Health.UNHEALTHY;
                 });
     }
 
     /** Whether a member of e3fx is ready and has a quorum, whatever alarms are active. */
     public boolean isReady() throws EtcdException, InterruptedException {
         Request health = Request.get("/health").query("exclude", "NOSPACE");
-        String verdict = failover.ask(health, status -> status == UNAVAILABLE, Answer::text)
+        String verdict = failover.execute(health, status -> status == UNAVAILABLE, Response::text)
                 .value();
         if (verdict.contains("ALARM")) {
             // Use /readyz only with an alarm: without a leader it blocks, whereas /health responds immediately.
             Request ready = Request.get("/readyz").query("exclude", "data_corruption");
-            return failover.ask(ready, status -> status == UNAVAILABLE, Answer::text)
+            return failover.execute(ready, status -> status == UNAVAILABLE, Response::text)
                     .value()
                     .startsWith("ok");
         }
@@ -368,9 +368,9 @@ public final class V2Client implements ClusterClient {
 
     /** The client URLs of all members, sorted, as {@code /v2/machines} gives them. */
     public Reply<List<String>> machines() throws EtcdException, InterruptedException {
-        return failover.ask(
+        return failover.execute(
                 Request.get("/v2/machines"),
-                answer -> Arrays.stream(answer.text().split(", "))
+                response -> Arrays.stream(response.text().split(", "))
                         .filter(url -> !url.isEmpty())
                         .toList());
     }
@@ -402,11 +402,11 @@ public final class V2Client implements ClusterClient {
     }
 
     private Reply<Event> write(Request request) throws EtcdException, InterruptedException {
-        return failover.ask(request, answer -> answer.json(KeysCodec::event));
+        return failover.execute(request, response -> response.json(KeysCodec::event));
     }
 
     /** A role for {@code /app/*} permits listing and watching {@code /app/}, but not {@code /app}. */
-    private String asked(Key key) {
+    private String requestPath(Key key) {
         String prefix = key.prefix().text();
         return prefix.equals(transport.directory()) ? prefix : key.bytes().text();
     }
@@ -416,12 +416,12 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Rejects a request that the API cannot express. */
-    static RefusedException unsupported(String message) {
-        return new RefusedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message));
+    static RejectedException unsupported(String message) {
+        return new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message));
     }
 
     private static Request conditional(Request.Method method, String key, Guard.Matches condition)
-            throws RefusedException {
+            throws RejectedException {
         if (condition.value().filter(Bytes::isEmpty).isPresent()) {
             throw unsupported("the v2 API cannot compare with an empty value");
         }
@@ -435,11 +435,11 @@ public final class V2Client implements ClusterClient {
                 : request;
     }
 
-    private static Optional<Member> leader(Answer answer) throws IOException {
-        if (answer.isSuccess()) {
-            return Optional.of(answer.object(ClusterCodec::member));
+    private static Optional<Member> leader(Response response) throws IOException {
+        if (response.isSuccess()) {
+            return Optional.of(response.object(ClusterCodec::member));
         }
-        answer.text();
+        response.text();
         return Optional.empty();
     }
 }

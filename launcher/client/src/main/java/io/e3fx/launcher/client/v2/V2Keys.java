@@ -13,7 +13,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Listing;
 import io.e3fx.launcher.client.LostBytes;
 import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Revisions;
@@ -44,7 +44,7 @@ final class V2Keys implements KeyAccess {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isCancelled) {
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
         return new V2Keys(client, cluster, scheduler, Retries.forTask(scheduler, isCancelled));
     }
 
@@ -53,7 +53,7 @@ final class V2Keys implements KeyAccess {
         try {
             Reply<KeyNode> reply = retries.read(() -> client.list(directory, listing));
             return new Lookup(Optional.of(reply.value()), reply.etcdIndex().orElse(0));
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             if (!isMissing(rejected.error())) {
                 throw rejected;
             }
@@ -93,7 +93,7 @@ final class V2Keys implements KeyAccess {
                     _ -> true,
                     () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
                     isRepeatable));
-        } catch (RefusedException rejected) {
+        } catch (RejectedException rejected) {
             return conflict(write.key(), rejected.error()).orElseGet(() -> new WriteOutcome.Rejected(rejected));
         } catch (EtcdException failure) {
             return WriteOutcome.of(failure);
@@ -176,7 +176,7 @@ final class V2Keys implements KeyAccess {
     private Optional<Event> findEvent(Write write, long since) throws EtcdException, InterruptedException {
         Reply<Boolean> newest = client.confirm();
         List<Event> events = new ArrayList<>();
-        PastEvents.tell(
+        PastEvents.replay(
                 client.via(newest.endpoint()),
                 Watch.key(write.key()).from(since),
                 newest.etcdIndex().orElse(0),

@@ -127,7 +127,7 @@ final class ChangeStream implements WatchStream {
             }
         }
         close();
-        throw GrpcErrors.refused(
+        throw GrpcErrors.rejected(
                 Reason.COMPACTED,
                 "The member did not confirm that the watch has caught up",
                 start.value().key(),
@@ -221,7 +221,7 @@ final class ChangeStream implements WatchStream {
 
     /** Asks for a progress notification, from any thread. */
     void requestProgress() {
-        opened.answer()
+        opened.response()
                 .send(WatchRequest.newBuilder()
                         .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                         .build());
@@ -230,22 +230,22 @@ final class ChangeStream implements WatchStream {
     /** The next message of the member, unchanged; absent when the stream was closed or has ended. */
     Optional<WatchResponse> response() throws EtcdException, InterruptedException {
         Endpoint endpoint = start.endpoint();
-        if (opened.answer().isClosed()) {
+        if (opened.response().isClosed()) {
             return Optional.empty();
         }
         try {
-            return opened.answer().next();
-        } catch (GrpcException refusal) {
+            return opened.response().next();
+        } catch (GrpcException rejection) {
             close();
-            if (refusal.status() == GrpcException.RESOURCE_EXHAUSTED) {
+            if (rejection.status() == GrpcException.RESOURCE_EXHAUSTED) {
                 // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
                 // response again.
-                throw GrpcErrors.refused(
-                        Reason.COMPACTED, refusal.text(), start.value().key(), 0, endpoint);
+                throw GrpcErrors.rejected(
+                        Reason.COMPACTED, rejection.text(), start.value().key(), 0, endpoint);
             }
-            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(refusal.text()))), refusal);
+            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
         } catch (IOException e) {
-            boolean isClosedHere = opened.answer().isClosed();
+            boolean isClosedHere = opened.response().isClosed();
             close();
             if (e instanceof InterruptedIOException || Thread.currentThread().isInterrupted()) {
                 throw EndpointRotation.interruption(e);
@@ -260,13 +260,13 @@ final class ChangeStream implements WatchStream {
     /**
      * Closes the stream and fails if the member has cancelled the watch.
      *
-     * @throws io.e3fx.launcher.client.RefusedException with the member's reason
+     * @throws io.e3fx.launcher.client.RejectedException with the member's reason
      */
     void check(WatchResponse response) throws EtcdException {
         if (response.getCanceled()) {
             close();
             boolean isCompacted = response.getCompactRevision() > 0;
-            throw GrpcErrors.refused(
+            throw GrpcErrors.rejected(
                     isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
                     isCompacted ? "The history was compacted" : response.getCancelReason(),
                     start.value().key(),
@@ -319,6 +319,6 @@ final class ChangeStream implements WatchStream {
 
     @Override
     public void close() {
-        opened.answer().close();
+        opened.response().close();
     }
 }

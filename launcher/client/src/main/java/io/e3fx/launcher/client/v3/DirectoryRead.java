@@ -26,10 +26,10 @@ final class DirectoryRead {
     /** Small, because the page may lie in a subdirectory. */
     private static final int FIRST_PAGE = 100;
 
-    private static final int LARGEST_PAGE = 10_000;
+    private static final int MAX_PAGE = 10_000;
 
     /** Values may be large. */
-    private static final int LARGEST_PAGE_OF_VALUES = 200;
+    private static final int MAX_PAGE_WITH_VALUES = 200;
 
     /** Reading a key costs etcd about as much CPU time as counting this many. */
     private static final int READ_TO_COUNT_COST = 16;
@@ -83,7 +83,7 @@ final class DirectoryRead {
             ByteString from = next;
             RangeResponse page = reader.read(RangeReader.request(window.startingAt(from))
                     .setKeysOnly(!hasValuesInPages)
-                    .setLimit(hasValuesInPages ? Math.min(limit, LARGEST_PAGE_OF_VALUES) : limit));
+                    .setLimit(hasValuesInPages ? Math.min(limit, MAX_PAGE_WITH_VALUES) : limit));
             bytes += page.getSerializedSize();
             listing.received(bytes);
             boolean endsInSubdirectory = false;
@@ -96,8 +96,8 @@ final class DirectoryRead {
             }
             long skipped = unread - page.getCount();
             boolean isWorthSkipping =
-                    limit < LARGEST_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
-            limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, LARGEST_PAGE);
+                    limit < MAX_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
+            limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, MAX_PAGE);
             if (endsInSubdirectory && !isWorthSkipping) {
                 // Large pages must not carry the values of subdirectories.
                 hasValuesInPages = false;
@@ -110,7 +110,7 @@ final class DirectoryRead {
                 }
                 next = window.has(next) ? window.end() : next;
                 window = range;
-            } else if (!isNarrowed && limit == LARGEST_PAGE && unread > (long) MANY_PAGES * page.getKvsCount()) {
+            } else if (!isNarrowed && limit == MAX_PAGE && unread > (long) MANY_PAGES * page.getKvsCount()) {
                 window = range.around(from, next);
             }
         }
@@ -129,7 +129,7 @@ final class DirectoryRead {
         heldBack.clear();
         for (RangeResponse response : reader.readAll(requests)) {
             for (KeyValue pair : response.getKvsList()) {
-                tell(pair);
+                emit(pair);
             }
         }
     }
@@ -182,7 +182,7 @@ final class DirectoryRead {
     private void key(KeyValue pair) throws EtcdException, InterruptedException {
         count++;
         if (hasValuesInPages) {
-            tell(pair);
+            emit(pair);
         } else if (!listing.wantsValues()) {
             listing.child(Pairs.withoutValue(calls.path(pair.getKey()), pair));
         } else {
@@ -193,7 +193,7 @@ final class DirectoryRead {
         }
     }
 
-    private void tell(KeyValue pair) throws EtcdException, InterruptedException {
+    private void emit(KeyValue pair) throws EtcdException, InterruptedException {
         KeyNode node = leases.withTtl(Pairs.key(calls.path(pair.getKey()), pair));
         listing.child(node);
     }

@@ -33,9 +33,9 @@ import java.util.stream.Stream;
  *
  * @param path the gateway path
  * @param isRead whether the call may be retried even if it might have been executed
- * @param question the message parsed from the JSON body
+ * @param payload the message parsed from the JSON body
  */
-record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message question) {
+record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message payload) {
 
     private static final String ROOT = "/v3/";
     private static final int OK = 200;
@@ -132,19 +132,19 @@ record GatewayCall(String path, MethodDescriptor method, boolean isRead, Message
     private RawReply reply(V3Calls calls, V3Method<DynamicMessage> rpc) throws EtcdException, InterruptedException {
         Reply<DynamicMessage> reply;
         if (method.isServerStreaming()) {
-            V3Calls.Opened<DynamicMessage> opened = calls.open(rpc, List.of(question));
-            opened.answer().close();
+            V3Calls.Opened<DynamicMessage> opened = calls.open(rpc, List.of(payload));
+            opened.response().close();
             reply = opened.first();
         } else {
-            reply = calls.ask(rpc, question);
+            reply = calls.call(rpc, payload);
         }
         return new RawReply(reply.endpoint(), OK, Map.of(), MessageJson.text(reply.value()));
     }
 
-    private static ResponseHeader header(DynamicMessage answer) {
-        FieldDescriptor header = answer.getDescriptorForType().findFieldByName("header");
+    private static ResponseHeader header(DynamicMessage response) {
+        FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
         try {
-            return ResponseHeader.parseFrom(((Message) answer.getField(header)).toByteString());
+            return ResponseHeader.parseFrom(((Message) response.getField(header)).toByteString());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("cannot parse a response header that was already parsed", e);
         }

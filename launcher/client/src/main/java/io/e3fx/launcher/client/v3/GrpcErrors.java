@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.ServerFaultException;
 import io.e3fx.launcher.client.UnexpectedReplyException;
 import java.util.Optional;
@@ -29,12 +29,12 @@ final class GrpcErrors {
      * @return the exception to throw to the client's caller
      * @throws ServerFaultException if another endpoint might succeed
      */
-    static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException refusal) throws ServerFaultException {
-        EtcdError error = EtcdError.of(reason(refusal), httpStatus(refusal.status()), refusal.text());
-        return switch (refusal.status()) {
+    static EtcdException of(Endpoint endpoint, V3Method<?> rpc, GrpcException rejection) throws ServerFaultException {
+        EtcdError error = EtcdError.of(reason(rejection), httpStatus(rejection.status()), rejection.text());
+        return switch (rejection.status()) {
             case GrpcException.UNAVAILABLE, GrpcException.DEADLINE_EXCEEDED -> {
                 if (rpc.isRead()) {
-                    throw new ServerFaultException(error, refusal.text());
+                    throw new ServerFaultException(error, rejection.text());
                 }
                 yield new OutcomeUnknownException(endpoint, error);
             }
@@ -42,26 +42,26 @@ final class GrpcErrors {
             case GrpcException.CANCELLED, GrpcException.UNKNOWN, GrpcException.INTERNAL ->
                 rpc.equals(V3Method.TXN) && !error.is(Reason.PERMISSION_DENIED)
                         ? new OutcomeUnknownException(endpoint, error)
-                        : new RefusedException(error, endpoint);
+                        : new RejectedException(error, endpoint);
             case GrpcException.UNIMPLEMENTED ->
-                new UnexpectedReplyException(endpoint, error.httpStatus(), refusal.text());
-            default -> new RefusedException(error, endpoint);
+                new UnexpectedReplyException(endpoint, error.httpStatus(), rejection.text());
+            default -> new RejectedException(error, endpoint);
         };
     }
 
     /** There is no such key or directory. */
-    static RefusedException notFound(Key path, long revision, Endpoint endpoint) {
-        return refused(Reason.NOT_FOUND, "Key not found", path, revision, endpoint);
+    static RejectedException notFound(Key path, long revision, Endpoint endpoint) {
+        return rejected(Reason.NOT_FOUND, "Key not found", path, revision, endpoint);
     }
 
     /** Creates a rejection that has a message but no error code. */
-    static RefusedException inWords(String message, Endpoint endpoint) {
+    static RejectedException rejectedWithMessage(String message, Endpoint endpoint) {
         int status = httpStatus(GrpcException.INVALID_ARGUMENT);
-        return new RefusedException(EtcdError.of(Reason.REJECTED, status, message), endpoint);
+        return new RejectedException(EtcdError.of(Reason.REJECTED, status, message), endpoint);
     }
 
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
-    static RefusedException refused(Reason reason, String message, Key path, long revision, Endpoint endpoint) {
+    static RejectedException rejected(Reason reason, String message, Key path, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError(
                 reason,
                 httpStatus(GrpcException.FAILED_PRECONDITION),
@@ -69,11 +69,11 @@ final class GrpcErrors {
                 message,
                 Optional.of(path.toString()),
                 OptionalLong.of(revision));
-        return new RefusedException(error, endpoint);
+        return new RejectedException(error, endpoint);
     }
 
-    private static Reason reason(GrpcException refusal) {
-        String text = refusal.text();
+    private static Reason reason(GrpcException rejection) {
+        String text = rejection.text();
         if (WITHOUT_QUORUM.stream().anyMatch(text::contains)) {
             return Reason.NO_QUORUM;
         }
@@ -86,8 +86,8 @@ final class GrpcErrors {
         if (text.contains("database space exceeded")) {
             return Reason.NO_SPACE;
         }
-        boolean isUnauthorized = refusal.status() == GrpcException.PERMISSION_DENIED
-                || refusal.status() == GrpcException.UNAUTHENTICATED
+        boolean isUnauthorized = rejection.status() == GrpcException.PERMISSION_DENIED
+                || rejection.status() == GrpcException.UNAUTHENTICATED
                 || text.contains("permission denied")
                 || text.contains("user name is empty")
                 || text.contains(EtcdError.AUTHENTICATION_FAILED);

@@ -8,7 +8,7 @@ import io.e3fx.launcher.client.Environment;
 import io.e3fx.launcher.client.Exchange;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.GrpcChannel;
-import io.e3fx.launcher.client.NoAnswerException;
+import io.e3fx.launcher.client.NoResponseException;
 import io.e3fx.launcher.client.RequestListener;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.MemberListRequest;
@@ -33,7 +33,7 @@ final class GrpcTransport implements V3Transport {
     private static final int OK = 200;
 
     /** A member may have to process gigabytes of data before it responds. */
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(30);
 
     private static final Duration LEADER_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
@@ -60,13 +60,13 @@ final class GrpcTransport implements V3Transport {
     }
 
     @Override
-    public GrpcTransport patient() {
+    public GrpcTransport withLongTimeouts() {
         return new GrpcTransport(
                 this,
                 new ClientLimits(
                         limits.connectTimeout(),
-                        PATIENCE,
-                        PATIENCE,
+                        LONG_TIMEOUT,
+                        LONG_TIMEOUT,
                         limits.maxReplyBytes(),
                         limits.maxEventBytes(),
                         limits.maxTargetBytes()));
@@ -78,7 +78,7 @@ final class GrpcTransport implements V3Transport {
                 this,
                 new ClientLimits(
                         limits.connectTimeout(),
-                        limits.answerTimeout(),
+                        limits.responseTimeout(),
                         limits.idleTimeout(),
                         Math.min(maxBytes, limits.maxReplyBytes()),
                         limits.maxEventBytes(),
@@ -86,16 +86,16 @@ final class GrpcTransport implements V3Transport {
     }
 
     @Override
-    public <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message question, Optional<String> token)
+    public <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message payload, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         Map<String, String> metadata = metadata(token);
         try {
-            return ask(endpoint, rpc, question, metadata);
-        } catch (NoAnswerException silence) {
-            if (waitsForQuorum(rpc, question)) {
+            return call(endpoint, rpc, payload, metadata);
+        } catch (NoResponseException noResponse) {
+            if (waitsForQuorum(rpc, payload)) {
                 requireLeader(endpoint);
             }
-            throw silence;
+            throw noResponse;
         }
     }
 
@@ -118,10 +118,10 @@ final class GrpcTransport implements V3Transport {
      * @throws GrpcException only if the member reports that it has no leader
      */
     private void requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
-        Duration timeout = Collections.min(List.of(limits.answerTimeout(), LEADER_CHECK_TIMEOUT));
+        Duration timeout = Collections.min(List.of(limits.responseTimeout(), LEADER_CHECK_TIMEOUT));
         try {
             var _ = new GrpcTransport(this, limits.withTimeouts(limits.connectTimeout(), timeout))
-                    .ask(
+                    .call(
                             endpoint,
                             V3Method.MEMBERS,
                             MemberListRequest.getDefaultInstance(),
@@ -139,12 +139,12 @@ final class GrpcTransport implements V3Transport {
         return token.map(value -> Map.of("token", value)).orElse(Map.of());
     }
 
-    private <A extends Message> A ask(
-            Endpoint endpoint, V3Method<A> rpc, Message question, Map<String, String> metadata)
+    private <A extends Message> A call(
+            Endpoint endpoint, V3Method<A> rpc, Message payload, Map<String, String> metadata)
             throws IOException, GrpcException, InterruptedException {
-        try (GrpcAnswer<A> answer = open(endpoint, rpc, List.of(question), metadata, limits.idleTimeout())) {
-            A message = answer.next().orElseThrow(() -> new EOFException("the response has no message"));
-            if (answer.next().isPresent()) {
+        try (GrpcResponse<A> response = open(endpoint, rpc, List.of(payload), metadata, limits.idleTimeout())) {
+            A message = response.next().orElseThrow(() -> new EOFException("the response has no message"));
+            if (response.next().isPresent()) {
                 throw new IOException("the response has more than one message");
             }
             return message;
@@ -152,43 +152,43 @@ final class GrpcTransport implements V3Transport {
     }
 
     @Override
-    public <A extends Message> GrpcAnswer<A> open(
-            Endpoint endpoint, V3Method<A> rpc, List<? extends Message> questions, Optional<String> token)
+    public <A extends Message> GrpcResponse<A> open(
+            Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException, InterruptedException {
-        return open(endpoint, rpc, questions, metadata(token), streamIdleTimeout);
+        return open(endpoint, rpc, requests, metadata(token), streamIdleTimeout);
     }
 
-    private <A extends Message> GrpcAnswer<A> open(
+    private <A extends Message> GrpcResponse<A> open(
             Endpoint endpoint,
             V3Method<A> rpc,
-            List<? extends Message> questions,
+            List<? extends Message> requests,
             Map<String, String> metadata,
             Duration idleTimeout)
             throws IOException, InterruptedException {
         URI shown = URI.create(endpoint + rpc.gatewayPath());
         // The log must not show the user's password.
         boolean isLogged = !options.listener().equals(RequestListener.NONE)
-                && !(questions.getFirst() instanceof AuthenticateRequest);
-        Optional<String> text = isLogged ? Optional.of(MessageJson.text(questions.getFirst())) : Optional.empty();
+                && !(requests.getFirst() instanceof AuthenticateRequest);
+        Optional<String> text = isLogged ? Optional.of(MessageJson.text(requests.getFirst())) : Optional.empty();
         options.listener().sending("POST", shown, text);
-        long began = options.scheduler().nanoTime();
+        long startedAt = options.scheduler().nanoTime();
         OptionalInt status = OptionalInt.empty();
         Optional<String> problem = Optional.of("cancelled");
         try {
             List<ByteBuffer> messages =
-                    questions.stream().map(GrpcTransport::framed).toList();
+                    requests.stream().map(GrpcTransport::framed).toList();
             var start = new GrpcChannel.Start(endpoint, rpc.path(), metadata, messages, idleTimeout);
-            GrpcAnswer<A> answer =
-                    new GrpcAnswer<>(channel.open(start, limits.answerTimeout()), rpc, limits.maxReplyBytes());
+            GrpcResponse<A> response =
+                    new GrpcResponse<>(channel.open(start, limits.responseTimeout()), rpc, limits.maxReplyBytes());
             status = OptionalInt.of(OK);
             problem = Optional.empty();
-            return answer;
+            return response;
         } catch (IOException e) {
             problem = Optional.of(FailureText.of(e));
             throw e;
         } finally {
             options.listener()
-                    .ended(new Exchange("POST", shown, text, options.scheduler().since(began), status, problem));
+                    .ended(new Exchange("POST", shown, text, options.scheduler().since(startedAt), status, problem));
         }
     }
 

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.GrpcChannel;
-import io.e3fx.launcher.client.NoAnswerException;
+import io.e3fx.launcher.client.NoResponseException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.Tunnel;
 import io.e3fx.launcher.client.http.Relay;
@@ -49,7 +49,7 @@ final class JettyChannel implements GrpcChannel {
     private static final String CONTENT_TYPE = "application/grpc";
     private static final String STATUS = "grpc-status";
     private static final int OK = 200;
-    private static final int MOST_THREADS = 32;
+    private static final int MAX_THREADS = 32;
 
     /** A large flow-control window lets big responses arrive without waiting for window updates. */
     private static final int WINDOW_BYTES = 8 << 20;
@@ -75,7 +75,7 @@ final class JettyChannel implements GrpcChannel {
         HTTP2Client http2 = new HTTP2Client(connector);
         http2.setInitialSessionRecvWindow(2 * WINDOW_BYTES);
         http2.setInitialStreamRecvWindow(WINDOW_BYTES);
-        QueuedThreadPool threads = new QueuedThreadPool(MOST_THREADS, 2);
+        QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
         threads.setName("grpc");
         threads.setDaemon(true);
         http = new HttpClient(new KeepAliveTransport(http2, limits.idleTimeout()));
@@ -146,7 +146,7 @@ final class JettyChannel implements GrpcChannel {
             throw e;
         } catch (TimeoutException e) {
             var _ = request.abort(e);
-            throw new NoAnswerException(timeout, e);
+            throw new NoResponseException(timeout, e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (cause instanceof ConnectException

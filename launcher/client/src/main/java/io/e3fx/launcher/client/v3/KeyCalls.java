@@ -67,11 +67,11 @@ public final class KeyCalls {
                 : request("kv/deleterange", change.getRequestDeleteRange().toBuilder());
     }
 
-    private static RawRequest request(String method, Message.Builder question) {
+    private static RawRequest request(String method, Message.Builder message) {
         return new RawRequest(
                 "POST",
                 "/v3/" + method,
                 new TreeMap<>(),
-                Optional.of(new RawRequest.Body.Json(MessageJson.text(question.build()))));
+                Optional.of(new RawRequest.Body.Json(MessageJson.text(message.build()))));
     }
 }

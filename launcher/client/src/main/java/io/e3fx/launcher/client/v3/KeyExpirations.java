@@ -2,7 +2,7 @@ package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class KeyExpirations {
         }
         Optional<Duration> left = known.get(lease);
         if (left == null) {
-            left = ask(lease);
+            left = fetch(lease);
             known.put(lease, left);
             if (known.size() > MAX_KNOWN) {
                 known.pollFirstEntry();
@@ -57,10 +57,10 @@ final class KeyExpirations {
                 node.version());
     }
 
-    private Optional<Duration> ask(long lease) throws EtcdException, InterruptedException {
+    private Optional<Duration> fetch(long lease) throws EtcdException, InterruptedException {
         try {
             return Optional.of(Duration.ofSeconds(Math.max(1, ttlSeconds(calls, lease))));
-        } catch (RefusedException _) {
+        } catch (RejectedException _) {
             // A user may see keys and not their leases.
             return Optional.empty();
         }
@@ -75,12 +75,12 @@ final class KeyExpirations {
     private static long ttlSeconds(V3Calls calls, long lease) throws EtcdException, InterruptedException {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
-        return calls.ask(V3Method.TIME_TO_LIVE, request).value().getTTL();
+        return calls.call(V3Method.TIME_TO_LIVE, request).value().getTTL();
     }
 
     /** Grants a lease with a TTL of at least the given seconds, and returns its ID. */
     static long grant(V3Calls calls, long seconds) throws EtcdException, InterruptedException {
-        return calls.ask(
+        return calls.call(
                         V3Method.GRANT,
                         LeaseGrantRequest.newBuilder().setTTL(seconds).build())
                 .value()

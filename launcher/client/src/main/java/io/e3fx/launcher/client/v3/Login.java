@@ -79,7 +79,7 @@ final class Login {
                 .build();
         try {
             token = Optional.of(transport
-                    .ask(endpoint, V3Method.AUTHENTICATE, request, Optional.empty())
+                    .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty())
                     .getToken());
         } catch (GrpcException e) {
             if (e.text().contains(EtcdError.AUTHENTICATION_FAILED)) {
@@ -94,11 +94,11 @@ final class Login {
     }
 
     /** Tokens become invalid when they expire and when users or roles change. */
-    boolean isOutdated(GrpcException refusal) {
+    boolean isOutdated(GrpcException error) {
         return user.isPresent()
-                && (refusal.status() == GrpcException.UNAUTHENTICATED
-                        || refusal.text().contains("revision of auth store is old")
-                        || refusal.text().contains("user name is empty"));
+                && (error.status() == GrpcException.UNAUTHENTICATED
+                        || error.text().contains("revision of auth store is old")
+                        || error.text().contains("user name is empty"));
     }
 
     void forget() throws InterruptedException {

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Ttl;
 import io.e3fx.launcher.client.UnexpectedReplyException;
@@ -31,7 +31,7 @@ final class MutationLeases {
     private final Map<Object, Long> granted = new HashMap<>();
 
     private final Set<Long> unused = new HashSet<>();
-    private final Map<Long, RefusedException> gone = new HashMap<>();
+    private final Map<Long, RejectedException> gone = new HashMap<>();
 
     MutationLeases(V3Calls calls, Retries retries, List<Write> writes) {
         this.calls = calls;
@@ -51,7 +51,7 @@ final class MutationLeases {
         return switch (write.ttl()) {
             case Ttl.OnLease(long lease) -> lease;
             case Ttl.FormerLease(long lease) -> lease;
-            case Ttl.Forever _, Ttl.Unchanged _, Ttl.Seconds _, Ttl.Shared _ -> 0;
+            case Ttl.NoExpiry _, Ttl.Unchanged _, Ttl.Seconds _, Ttl.Shared _ -> 0;
         };
     }
 
@@ -85,7 +85,7 @@ final class MutationLeases {
     void revokeUnused() throws InterruptedException {
         try {
             for (long lease : unused) {
-                var _ = calls.ask(
+                var _ = calls.call(
                         V3Method.REVOKE,
                         LeaseRevokeRequest.newBuilder().setID(lease).build());
             }
@@ -95,12 +95,12 @@ final class MutationLeases {
     }
 
     /** The error of a write that needs a lease which is known to be gone. */
-    Optional<RefusedException> failure(Write write) {
+    Optional<RejectedException> failure(Write write) {
         return write.ttl() instanceof Ttl.OnLease(long lease) ? Optional.ofNullable(gone.get(lease)) : Optional.empty();
     }
 
     /** Determines which leases caused a "lease not found" error, and returns whether any were identified. */
-    boolean findGone(List<Write> rejected, RefusedException error) throws EtcdException, InterruptedException {
+    boolean findGone(List<Write> rejected, RejectedException error) throws EtcdException, InterruptedException {
         Set<Long> suspects = candidates(rejected);
         Set<Long> missing = new HashSet<>();
         try {
@@ -118,7 +118,7 @@ final class MutationLeases {
                     }
                 }
             }
-        } catch (RefusedException | UnexpectedReplyException _) {
+        } catch (RejectedException | UnexpectedReplyException _) {
             // This user or server does not list leases. The caller splits the transaction.
         }
         missing.forEach(lease -> gone.put(lease, error));

@@ -7,7 +7,7 @@ import io.e3fx.launcher.client.KeyNode;
 import io.e3fx.launcher.client.Mutation;
 import io.e3fx.launcher.client.Mutation.Step;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Write;
 import io.e3fx.launcher.client.WriteOutcome;
@@ -85,7 +85,7 @@ final class MutationRun {
     }
 
     /** Whether a request was rejected for {@code --max-txn-ops} or {@code --max-request-bytes}. */
-    static boolean exceedsLimits(RefusedException rejected) {
+    static boolean exceedsLimits(RejectedException rejected) {
         String message = rejected.error().message();
         return hasTooManyOps(rejected)
                 || message.contains("request is too large")
@@ -102,7 +102,7 @@ final class MutationRun {
                         + writes(index).getFirst().key();
                 report(List.of(failed(
                         index,
-                        GrpcErrors.inWords(message, calls.rotation().endpoints().getFirst()))));
+                        GrpcErrors.rejectedWithMessage(message, calls.rotation().endpoints().getFirst()))));
             }
         }
         try {
@@ -132,7 +132,7 @@ final class MutationRun {
         long grants = 0;
         while (!pending.isEmpty() && batch.size() < maxGroups) {
             List<Write> writes = writes(pending.getFirst());
-            Optional<RefusedException> leaseGone = writes.stream()
+            Optional<RejectedException> leaseGone = writes.stream()
                     .flatMap(write -> leases.failure(write).stream())
                     .findFirst();
             if (leaseGone.isPresent()) {
@@ -166,7 +166,7 @@ final class MutationRun {
                     parts.add(TxnPart.of(write, leases.of(write), withOwnKey(write)));
                 }
                 evaluate(batch, parts, commit(parts));
-            } catch (RefusedException rejected) {
+            } catch (RejectedException rejected) {
                 rejected(batch, writes, rejected);
             }
         } catch (OutcomeUnknownException unknown) {
@@ -188,7 +188,7 @@ final class MutationRun {
             } catch (OutcomeUnknownException unknown) {
                 leases.keep(parts);
                 throw unknown;
-            } catch (RefusedException rejected) {
+            } catch (RejectedException rejected) {
                 if (rejected.is(Reason.NO_SPACE)) {
                     leases.keep(parts);
                 }
@@ -252,7 +252,7 @@ final class MutationRun {
                         : new WriteOutcome.Applied(part.event(found, result.revision())));
     }
 
-    private void rejected(List<Integer> batch, List<Write> writes, RefusedException rejected)
+    private void rejected(List<Integer> batch, List<Write> writes, RejectedException rejected)
             throws EtcdException, InterruptedException {
         if (rejected.is(Reason.LEASE_NOT_FOUND) && leases.findGone(writes, rejected)) {
             putBack(batch);
@@ -310,10 +310,10 @@ final class MutationRun {
         RangeRequest count =
                 RangeRequest.newBuilder().setKey(own.key()).setCountOnly(true).build();
         return retries.read(() -> !calls.readableOf(own).isEmpty()
-                && calls.ask(V3Method.RANGE, count).value().getCount() > 0);
+                && calls.call(V3Method.RANGE, count).value().getCount() > 0);
     }
 
-    private static boolean hasTooManyOps(RefusedException rejected) {
+    private static boolean hasTooManyOps(RejectedException rejected) {
         return rejected.error().message().contains("too many operations");
     }
 

@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.KeyHistory;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.messages.KeyValue;
@@ -215,7 +215,7 @@ final class PastChanges {
             return OptionalLong.empty();
         }
         RangeRequest.Builder key = request(range, newest).setKeysOnly(true);
-        List<KeyValue> now = calls.ask(V3Method.RANGE, key.build()).value().getKvsList();
+        List<KeyValue> now = calls.call(V3Method.RANGE, key.build()).value().getKvsList();
         if (!now.isEmpty()) {
             return OptionalLong.of(now.getFirst().getModRevision());
         }
@@ -232,8 +232,8 @@ final class PastChanges {
             }
             List<ResponseOp> found;
             try {
-                found = calls.ask(V3Method.READING_TXN, txn.build()).value().getResponsesList();
-            } catch (RefusedException _) {
+                found = calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList();
+            } catch (RejectedException _) {
                 // Compacted, or a lower --max-txn-ops.
                 return OptionalLong.empty();
             }
@@ -249,7 +249,7 @@ final class PastChanges {
     /** Whether a progress notification of this member means that all earlier events were sent. */
     static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
         try {
-            Matcher version = VERSION.matcher(calls.ask(V3Method.STATUS, StatusRequest.getDefaultInstance())
+            Matcher version = VERSION.matcher(calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
                     .value()
                     .getVersion());
             if (!version.lookingAt()) {
@@ -258,7 +258,7 @@ final class PastChanges {
             int[] parts = new int[ORDERED_PROGRESS_VERSION.length];
             Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
             return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
-        } catch (RefusedException _) {
+        } catch (RejectedException _) {
             // Status may require root.
             return false;
         }
@@ -289,7 +289,7 @@ final class PastChanges {
 
     private long count(ByteRange range, long revision) throws EtcdException, InterruptedException {
         RangeRequest count = request(range, revision).setCountOnly(true).build();
-        return calls.ask(V3Method.RANGE, count).value().getCount();
+        return calls.call(V3Method.RANGE, count).value().getCount();
     }
 
     private static RangeRequest.Builder request(ByteRange range, long revision) {

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.client.v3;
 
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
@@ -56,15 +56,15 @@ final class RangeReader {
         while (true) {
             try {
                 RangeResponse response = (request.getLimit() > 1 ? calls.withMaxReplyBytes(MAX_PAGE_BYTES) : calls)
-                        .ask(V3Method.RANGE, request.setRevision(revision).build())
+                        .call(V3Method.RANGE, request.setRevision(revision).build())
                         .value();
                 revision = revision == 0 ? response.getHeader().getRevision() : revision;
                 return response;
-            } catch (RefusedException refused) {
-                if (request.getLimit() > 1 && refused.error().message().startsWith(GrpcAnswer.TOO_LARGE)) {
+            } catch (RejectedException rejected) {
+                if (request.getLimit() > 1 && rejected.error().message().startsWith(GrpcResponse.TOO_LARGE)) {
                     request.setLimit(Math.ceilDiv(request.getLimit(), PAGE_DIVISOR));
                 } else {
-                    skipCompaction(refused);
+                    skipCompaction(rejected);
                 }
             }
         }
@@ -79,12 +79,12 @@ final class RangeReader {
             try {
                 responses.addAll(transaction(requests.subList(done, done + size)));
                 done += size;
-            } catch (RefusedException refused) {
-                String message = refused.error().message();
-                if (size > 1 && (message.contains("too many operations") || message.startsWith(GrpcAnswer.TOO_LARGE))) {
+            } catch (RejectedException rejected) {
+                String message = rejected.error().message();
+                if (size > 1 && (message.contains("too many operations") || message.startsWith(GrpcResponse.TOO_LARGE))) {
                     maxTxnOps = size / 2;
                 } else {
-                    skipCompaction(refused);
+                    skipCompaction(rejected);
                 }
             }
         }
@@ -97,7 +97,7 @@ final class RangeReader {
         for (RangeRequest.Builder request : requests) {
             txn.addSuccess(RequestOp.newBuilder().setRequestRange(request.setRevision(revision)));
         }
-        TxnResponse response = calls.ask(V3Method.READING_TXN, txn.build()).value();
+        TxnResponse response = calls.call(V3Method.READING_TXN, txn.build()).value();
         revision = revision == 0 ? response.getHeader().getRevision() : revision;
         return response.getResponsesList().stream()
                 .map(ResponseOp::getResponseRange)
@@ -105,9 +105,9 @@ final class RangeReader {
     }
 
     /** Moves to the current revision after a compaction, and rethrows any other error. */
-    private void skipCompaction(RefusedException refused) throws RefusedException {
-        if (isPinned || revision == 0 || !refused.is(EtcdException.Reason.COMPACTED)) {
-            throw refused;
+    private void skipCompaction(RejectedException rejected) throws RejectedException {
+        if (isPinned || revision == 0 || !rejected.is(EtcdException.Reason.COMPACTED)) {
+            throw rejected;
         }
         revision = 0;
     }

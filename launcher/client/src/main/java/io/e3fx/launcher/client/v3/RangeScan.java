@@ -115,7 +115,7 @@ final class RangeScan {
                 throw !isReadable
                                 && readable(ByteRange.below(Pairs.bytes(path.prefix())))
                                         .isEmpty()
-                        ? GrpcErrors.refused(
+                        ? GrpcErrors.rejected(
                                 EtcdException.Reason.PERMISSION_DENIED,
                                 "permission denied",
                                 path,

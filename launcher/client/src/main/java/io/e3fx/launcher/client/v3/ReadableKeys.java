@@ -3,7 +3,7 @@ package io.e3fx.launcher.client.v3;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.WritableKeys;
 import io.e3fx.messages.AuthRoleGetRequest;
 import io.e3fx.messages.AuthRoleListRequest;
@@ -87,9 +87,9 @@ final class ReadableKeys {
     /** Roles can be listed by root, and by everybody while auth is disabled. */
     private static boolean isUnrestricted(V3Calls calls) throws EtcdException, InterruptedException {
         try {
-            var _ = calls.ask(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance());
+            var _ = calls.call(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance());
             return true;
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             return !e.is(Reason.PERMISSION_DENIED);
         }
     }
@@ -107,9 +107,9 @@ final class ReadableKeys {
                 .setLimit(1)
                 .build();
         try {
-            var _ = calls.ask(V3Method.RANGE, probe);
+            var _ = calls.call(V3Method.RANGE, probe);
             return true;
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             return !e.is(Reason.PERMISSION_DENIED);
         }
     }
@@ -118,12 +118,12 @@ final class ReadableKeys {
             throws EtcdException, InterruptedException {
         List<String> roles;
         try {
-            roles = calls.ask(
+            roles = calls.call(
                             V3Method.USER,
                             AuthUserGetRequest.newBuilder().setName(name).build())
                     .value()
                     .getRolesList();
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             // A certificate may name no user; then the cluster rejects each request itself.
             if (calls.credentials().isEmpty()) {
                 return ALL;
@@ -136,14 +136,14 @@ final class ReadableKeys {
         List<ByteRange> ranges = new ArrayList<>();
         for (String role : roles) {
             calls
-                    .ask(
+                    .call(
                             V3Method.ROLE,
                             AuthRoleGetRequest.newBuilder().setRole(role).build())
                     .value()
                     .getPermList()
                     .stream()
-                    .filter(right -> right.getPermType() == type || right.getPermType() == Permission.Type.READWRITE)
-                    .map(right -> ByteRange.of(right.getKey(), right.getRangeEnd()))
+                    .filter(permission -> permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
+                    .map(permission -> ByteRange.of(permission.getKey(), permission.getRangeEnd()))
                     .forEach(ranges::add);
         }
         return merged(ranges);

@@ -6,7 +6,7 @@ import io.e3fx.launcher.client.Action;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.Revisions.Changes;
 import io.e3fx.launcher.client.Subtree;
@@ -58,10 +58,10 @@ final class RevisionReads {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             next.forEach(request -> txn.addSuccess(RequestOp.newBuilder().setRequestRange(request)));
             try {
-                calls.ask(V3Method.READING_TXN, txn.build()).value().getResponsesList().stream()
+                calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList().stream()
                         .map(ResponseOp::getResponseRange)
                         .forEach(responses::add);
-            } catch (RefusedException rejected) {
+            } catch (RejectedException rejected) {
                 if (next.size() == 1 || !MutationRun.exceedsLimits(rejected)) {
                     throw rejected;
                 }
@@ -135,7 +135,7 @@ final class RevisionReads {
 
     private static Optional<RequestOp> operation(RawRequest request) {
         Optional<ByteString> message =
-                GatewayCall.of(request).map(call -> call.question().toByteString());
+                GatewayCall.of(request).map(call -> call.payload().toByteString());
         if (message.isEmpty()) {
             return Optional.empty();
         }

@@ -80,7 +80,7 @@ final class SnapshotTransport implements V3Transport {
 
     @Override
     @SuppressWarnings("unchecked") // each request has one type of response
-    public <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
+    public <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -190,7 +190,7 @@ final class SnapshotTransport implements V3Transport {
             bytes += kv.getSerializedSize();
             if (bytes > maxReplyBytes) {
                 throw new GrpcException(
-                        GrpcException.RESOURCE_EXHAUSTED, GrpcAnswer.TOO_LARGE + maxReplyBytes + " bytes");
+                        GrpcException.RESOURCE_EXHAUSTED, GrpcResponse.TOO_LARGE + maxReplyBytes + " bytes");
             }
             response.addKvs(kv);
         }
@@ -243,7 +243,7 @@ final class SnapshotTransport implements V3Transport {
     }
 
     @Override
-    public V3Transport patient() {
+    public V3Transport withLongTimeouts() {
         return this;
     }
 

@@ -39,7 +39,7 @@ final class Transaction {
     }
 
     Result send() throws EtcdException, InterruptedException {
-        Reply<TxnResponse> reply = calls.ask(V3Method.TXN, TxnPart.request(parts, true));
+        Reply<TxnResponse> reply = calls.call(V3Method.TXN, TxnPart.request(parts, true));
         boolean isApplied = reply.value().getSucceeded();
         Iterator<ResponseOp> responses = reply.value().getResponsesList().iterator();
         List<Optional<KeyValue>> found = new ArrayList<>();
@@ -68,7 +68,7 @@ final class Transaction {
      * @throws EtcdException also if the revisions since then are compacted
      */
     Optional<Result> find(long sinceRevision) throws EtcdException, InterruptedException {
-        long newest = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0);
+        long newest = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0);
         TxnPart witness = parts.stream()
                 .min(Comparator.comparingInt(part -> part.comparesRevision() ? 0 : part.isTree() ? 2 : 1))
                 .orElseThrow();
@@ -181,7 +181,7 @@ final class Transaction {
     /** The mod revision of a key at a revision; 0 if it did not exist. */
     private long modRevision(TxnPart part, long revision) throws EtcdException, InterruptedException {
         RangeRequest request = at(part, revision).setKeysOnly(true).build();
-        return first(calls.ask(V3Method.RANGE, request).value())
+        return first(calls.call(V3Method.RANGE, request).value())
                 .map(KeyValue::getModRevision)
                 .orElse(0L);
     }

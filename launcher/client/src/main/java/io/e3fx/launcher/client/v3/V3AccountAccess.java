@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.EtcdException.Reason;
 import io.e3fx.launcher.client.Permission;
 import io.e3fx.launcher.client.Permission.Access;
 import io.e3fx.launcher.client.Permission.Keys;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Role;
 import io.e3fx.launcher.client.User;
 import io.e3fx.launcher.client.WritableKeys;
@@ -40,7 +40,7 @@ import java.util.concurrent.Future;
 /** A client of the Auth service. Thread-safe. */
 final class V3AccountAccess implements AccountAccess {
 
-    private static final int AT_ONCE = 16;
+    private static final int MAX_CONCURRENT_READS = 16;
 
     private final V3Calls calls;
 
@@ -50,23 +50,23 @@ final class V3AccountAccess implements AccountAccess {
 
     @Override
     public Accounts read() throws EtcdException, InterruptedException {
-        boolean isOn = isOn();
+        boolean isAuthEnabled = isAuthEnabled();
         List<String> users;
         List<String> roles;
         try {
-            users = calls.ask(V3Method.USERS, AuthUserListRequest.getDefaultInstance())
+            users = calls.call(V3Method.USERS, AuthUserListRequest.getDefaultInstance())
                     .value()
                     .getUsersList();
-            roles = calls.ask(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance())
+            roles = calls.call(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance())
                     .value()
                     .getRolesList();
-        } catch (RefusedException refused) {
-            if (!isOn || !refused.is(Reason.PERMISSION_DENIED)) {
-                throw refused;
+        } catch (RejectedException rejected) {
+            if (!isAuthEnabled || !rejected.is(Reason.PERMISSION_DENIED)) {
+                throw rejected;
             }
             return own();
         }
-        return new Accounts(isOn, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
+        return new Accounts(isAuthEnabled, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
     }
 
     @Override
@@ -87,19 +87,19 @@ final class V3AccountAccess implements AccountAccess {
      * Detects whether authentication is enabled from the error for an empty login, which works for every caller and
      * etcd version.
      */
-    private boolean isOn() throws EtcdException, InterruptedException {
+    private boolean isAuthEnabled() throws EtcdException, InterruptedException {
         try {
-            calls.ask(V3Method.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
+            calls.call(V3Method.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
             return true;
-        } catch (RefusedException refused) {
-            return !refused.error().message().contains("authentication is not enabled");
+        } catch (RejectedException rejected) {
+            return !rejected.error().message().contains("authentication is not enabled");
         }
     }
 
     private User user(String name) throws EtcdException, InterruptedException {
         return new User(
                 name,
-                calls.ask(
+                calls.call(
                                 V3Method.USER,
                                 AuthUserGetRequest.newBuilder().setName(name).build())
                         .value()
@@ -110,7 +110,7 @@ final class V3AccountAccess implements AccountAccess {
         return new Role(
                 name,
                 calls
-                        .ask(
+                        .call(
                                 V3Method.ROLE,
                                 AuthRoleGetRequest.newBuilder().setRole(name).build())
                         .value()
@@ -120,18 +120,18 @@ final class V3AccountAccess implements AccountAccess {
                         .toList());
     }
 
-    private interface Question<T> {
-        T ask(String name) throws EtcdException, InterruptedException;
+    private interface Lookup<T> {
+        T get(String name) throws EtcdException, InterruptedException;
     }
 
     /** Reads several users or roles concurrently, because the API returns one at a time. */
-    private <T> List<T> each(List<String> names, Question<T> question) throws EtcdException, InterruptedException {
+    private <T> List<T> each(List<String> names, Lookup<T> lookup) throws EtcdException, InterruptedException {
         ExecutorService threads =
-                Executors.newFixedThreadPool(AT_ONCE, calls.scheduler().threads("account-read"));
+                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, calls.scheduler().threads("account-read"));
         try {
             List<T> results = new ArrayList<>();
             for (Future<T> read : names.stream()
-                    .map(name -> threads.submit(() -> question.ask(name)))
+                    .map(name -> threads.submit(() -> lookup.get(name)))
                     .toList()) {
                 results.add(read.get());
             }
@@ -149,51 +149,51 @@ final class V3AccountAccess implements AccountAccess {
     @Override
     public void apply(AccountChange change) throws EtcdException, InterruptedException {
         switch (change) {
-            case AccountChange.Enable() -> calls.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.getDefaultInstance());
-            case AccountChange.Disable() -> calls.ask(V3Method.DISABLE_AUTH, AuthDisableRequest.getDefaultInstance());
+            case AccountChange.Enable() -> calls.call(V3Method.ENABLE_AUTH, AuthEnableRequest.getDefaultInstance());
+            case AccountChange.Disable() -> calls.call(V3Method.DISABLE_AUTH, AuthDisableRequest.getDefaultInstance());
             case AccountChange.AddUser(var user) ->
-                calls.ask(
+                calls.call(
                         V3Method.ADD_USER,
                         AuthUserAddRequest.newBuilder()
                                 .setName(user.user())
                                 .setPassword(user.password())
                                 .build());
             case AccountChange.SetPassword(var user) ->
-                calls.ask(
+                calls.call(
                         V3Method.CHANGE_PASSWORD,
                         AuthUserChangePasswordRequest.newBuilder()
                                 .setName(user.user())
                                 .setPassword(user.password())
                                 .build());
             case AccountChange.RemoveUser(String name) ->
-                calls.ask(
+                calls.call(
                         V3Method.DELETE_USER,
                         AuthUserDeleteRequest.newBuilder().setName(name).build());
             case AccountChange.GrantRole(String user, String role) ->
-                calls.ask(
+                calls.call(
                         V3Method.GRANT_ROLE,
                         AuthUserGrantRoleRequest.newBuilder()
                                 .setUser(user)
                                 .setRole(role)
                                 .build());
             case AccountChange.RevokeRole(String user, String role) ->
-                calls.ask(
+                calls.call(
                         V3Method.REVOKE_ROLE,
                         AuthUserRevokeRoleRequest.newBuilder()
                                 .setName(user)
                                 .setRole(role)
                                 .build());
             case AccountChange.AddRole(String name) ->
-                calls.ask(
+                calls.call(
                         V3Method.ADD_ROLE,
                         AuthRoleAddRequest.newBuilder().setName(name).build());
             case AccountChange.RemoveRole(String name) ->
-                calls.ask(
+                calls.call(
                         V3Method.DELETE_ROLE,
                         AuthRoleDeleteRequest.newBuilder().setRole(name).build());
-            case AccountChange.Allow(String role, Permission permission) -> allow(role, permission);
-            case AccountChange.Forbid(String role, Permission permission) ->
-                calls.ask(
+            case AccountChange.GrantPermission(String role, Permission permission) -> allow(role, permission);
+            case AccountChange.RevokePermission(String role, Permission permission) ->
+                calls.call(
                         V3Method.REVOKE_PERMISSION,
                         AuthRoleRevokePermissionRequest.newBuilder()
                                 .setRole(role)
@@ -204,7 +204,7 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     private void allow(String role, Permission permission) throws EtcdException, InterruptedException {
-        calls.ask(
+        calls.call(
                 V3Method.GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(role)

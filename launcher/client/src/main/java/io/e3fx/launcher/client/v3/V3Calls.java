@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.EndpointRotation;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.FailureText;
 import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.NoAnswerException;
+import io.e3fx.launcher.client.NoResponseException;
 import io.e3fx.launcher.client.NotSentException;
 import io.e3fx.launcher.client.OtherClusterException;
 import io.e3fx.launcher.client.Reply;
@@ -109,8 +109,8 @@ public final class V3Calls {
     }
 
     /** Returns a view of one member with long timeouts, for operations on its whole database. */
-    V3Calls patient(Endpoint member) {
-        return new V3Calls(List.of(member), options, transport.patient(), login, readableKeys);
+    V3Calls withLongTimeouts(Endpoint member) {
+        return new V3Calls(List.of(member), options, transport.withLongTimeouts(), login, readableKeys);
     }
 
     public Scheduler scheduler() {
@@ -136,15 +136,15 @@ public final class V3Calls {
     }
 
     /** Calls a unary method. */
-    public <A extends Message> Reply<A> ask(V3Method<A> rpc, Message question)
+    public <A extends Message> Reply<A> call(V3Method<A> rpc, Message query)
             throws EtcdException, InterruptedException {
         if (pinnedRevision > 0 && !rpc.isRead()) {
-            throw GrpcErrors.inWords(
+            throw GrpcErrors.rejectedWithMessage(
                     "revision " + pinnedRevision + " is read-only",
                     rotation.endpoints().getFirst());
         }
-        Message request = isSerializable ? serializable(question) : question;
-        return rotation.ask(rpc.isRead(), endpoint -> {
+        Message request = isSerializable ? serializable(query) : query;
+        return rotation.execute(rpc.isRead(), endpoint -> {
             if (!rpc.isRead()) {
                 confirm(endpoint);
             }
@@ -166,14 +166,14 @@ public final class V3Calls {
     }
 
     /** Opens a streaming call. The caller closes it. */
-    <A extends Message> Opened<A> open(V3Method<A> rpc, List<? extends Message> questions)
+    <A extends Message> Opened<A> open(V3Method<A> rpc, List<? extends Message> requests)
             throws EtcdException, InterruptedException {
-        return rotation.ask(
+        return rotation.execute(
                 rpc.isRead(),
                 endpoint -> asUser(endpoint, rpc, token -> {
-                    V3Transport.Responses<A> answer = transport.open(endpoint, rpc, questions, token);
-                    A first = answer.next().orElseThrow(() -> new IOException("the response is empty"));
-                    return new Opened<>(answer, reply(endpoint, rpc, first));
+                    V3Transport.Responses<A> response = transport.open(endpoint, rpc, requests, token);
+                    A first = response.next().orElseThrow(() -> new IOException("the response is empty"));
+                    return new Opened<>(response, reply(endpoint, rpc, first));
                 }));
     }
 
@@ -185,19 +185,19 @@ public final class V3Calls {
 
     /** Logs in now, which otherwise the first call does. Does nothing without credentials. */
     public void logIn() throws EtcdException, InterruptedException {
-        var _ = rotation.ask(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
+        var _ = rotation.execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
 
     /** A stream, and its first message. */
-    record Opened<A extends Message>(V3Transport.Responses<A> answer, Reply<A> first) {}
+    record Opened<A extends Message>(V3Transport.Responses<A> response, Reply<A> first) {}
 
-    private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message question)
+    private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message query)
             throws IOException, EtcdException, InterruptedException {
         long newestIndex = options.cluster().map(ClusterIdentity::newestIndex).orElse(0L);
-        boolean isNew = question instanceof RangeRequest range && !range.getSerializable();
+        boolean isNew = query instanceof RangeRequest range && !range.getSerializable();
         return asUser(endpoint, rpc, token -> {
-            A answer = transport.ask(endpoint, rpc, question, token);
-            Reply<A> reply = reply(endpoint, rpc, answer);
+            A response = transport.call(endpoint, rpc, query, token);
+            Reply<A> reply = reply(endpoint, rpc, response);
             check(reply, isNew ? newestIndex : 0);
             return reply;
         });
@@ -213,35 +213,35 @@ public final class V3Calls {
         try {
             try {
                 return call.run(login.token(endpoint));
-            } catch (GrpcException refusal) {
-                if (!login.isOutdated(refusal)) {
-                    throw refusal;
+            } catch (GrpcException rejection) {
+                if (!login.isOutdated(rejection)) {
+                    throw rejection;
                 }
                 login.forget();
                 readableKeys.forget();
                 return call.run(login.token(endpoint));
             }
-        } catch (GrpcException refusal) {
+        } catch (GrpcException rejection) {
             // A learner rejects a request before it looks at it: with status 14, since etcd 3.6 with 9.
-            if (refusal.text().contains(LEARNER)) {
-                throw new NotSentException(refusal.text(), refusal);
+            if (rejection.text().contains(LEARNER)) {
+                throw new NotSentException(rejection.text(), rejection);
             }
-            throw GrpcErrors.of(endpoint, rpc, refusal);
+            throw GrpcErrors.of(endpoint, rpc, rejection);
         } catch (OtherClusterException e) {
             throw e;
         } catch (IOException e) {
             options.cluster().ifPresent(ours -> ours.lost(endpoint));
-            if (e instanceof NoAnswerException) {
+            if (e instanceof NoResponseException) {
                 login.renewAfterTimeout(endpoint);
             }
             throw e;
         }
     }
 
-    private static <A extends Message> Reply<A> reply(Endpoint endpoint, V3Method<A> rpc, A answer) {
-        ResponseHeader header = rpc.header().apply(answer);
+    private static <A extends Message> Reply<A> reply(Endpoint endpoint, V3Method<A> rpc, A response) {
+        ResponseHeader header = rpc.header().apply(response);
         return new Reply<>(
-                answer,
+                response,
                 positive(header.getRevision()),
                 OptionalLong.empty(),
                 positive(header.getRaftTerm()),
@@ -254,9 +254,9 @@ public final class V3Calls {
         return number > 0 ? OptionalLong.of(number) : OptionalLong.empty();
     }
 
-    private void check(Reply<?> reply, long leastIndex) throws OtherClusterException {
+    private void check(Reply<?> reply, long minIndex) throws OtherClusterException {
         if (options.cluster().isPresent()) {
-            options.cluster().get().answered(reply.endpoint(), reply.clusterId(), reply.etcdIndex(), leastIndex);
+            options.cluster().get().recordResponse(reply.endpoint(), reply.clusterId(), reply.etcdIndex(), minIndex);
         }
     }
 
@@ -266,11 +266,11 @@ public final class V3Calls {
      */
     private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
         Optional<ClusterIdentity> cluster = options.cluster();
-        if (cluster.isEmpty() || cluster.get().vouchesFor(endpoint)) {
+        if (cluster.isEmpty() || cluster.get().isVerified(endpoint)) {
             return;
         }
         try {
-            var _ = at(endpoint, V3Method.RANGE, question());
+            var _ = at(endpoint, V3Method.RANGE, query());
             cluster.get().confirmed(endpoint);
         } catch (NotSentException e) {
             throw e;
@@ -286,7 +286,7 @@ public final class V3Calls {
      * Builds a cheap quorum check: a linearizable, keys-only read of one key that the user may read and that need not
      * exist.
      */
-    RangeRequest question() throws EtcdException, InterruptedException {
+    RangeRequest query() throws EtcdException, InterruptedException {
         ByteRange first = readableKeys.readable(this).stream().findFirst().orElse(ByteRange.ALL);
         return RangeRequest.newBuilder()
                 .setKey(first.key())
@@ -297,7 +297,7 @@ public final class V3Calls {
 
     /** Reads the current revision. This also verifies the member, so a write that follows needs no separate check. */
     long currentRevision() throws EtcdException, InterruptedException {
-        Reply<?> reply = ask(V3Method.RANGE, question());
+        Reply<?> reply = call(V3Method.RANGE, query());
         options.cluster().ifPresent(cluster -> cluster.confirmed(reply.endpoint()));
         return reply.etcdIndex().orElse(0);
     }
@@ -305,7 +305,7 @@ public final class V3Calls {
     /** The parts of a range that the user may read. */
     List<ByteRange> readableOf(ByteRange range) throws EtcdException, InterruptedException {
         return readableKeys.readable(this).stream()
-                .flatMap(right -> right.and(range).stream())
+                .flatMap(permitted -> permitted.and(range).stream())
                 .toList();
     }
 

@@ -16,7 +16,7 @@ import io.e3fx.launcher.client.LeaseAccess;
 import io.e3fx.launcher.client.Maintenance;
 import io.e3fx.launcher.client.Member;
 import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Reply;
 import io.e3fx.launcher.client.Retries;
 import io.e3fx.launcher.client.UnavailableException;
@@ -158,7 +158,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     public Coverage past(Key path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
             throws EtcdException, InterruptedException {
         Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
-        Reply<?> now = calls.ask(V3Method.RANGE, calls.question());
+        Reply<?> now = calls.call(V3Method.RANGE, calls.query());
         // Read from the member that reported the current revision, because another one may lag.
         V3Client member = via(now.endpoint());
         PastChanges.Opening opening = (range, since) -> member.watch(List.of(range), place, since, new HashSet<>());
@@ -170,7 +170,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
         List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         if (since > 0 && readable.size() > 1) {
             // Ranges are watched independently, so the last event of one is not a safe resume point for the others.
-            throw GrpcErrors.refused(
+            throw GrpcErrors.rejected(
                     Reason.COMPACTED,
                     "A watch on multiple ranges cannot be resumed",
                     path,
@@ -179,13 +179,13 @@ public final class V3Client implements ClusterClient, KeyHistory {
         }
         long first = since > 0
                 ? since
-                : calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
+                : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
         return watch(readable, Watch.subtree(path), first, directories);
     }
 
     private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<Key> shown)
             throws EtcdException, InterruptedException {
-        List<WatchRequest> questions = ranges.stream()
+        List<WatchRequest> requests = ranges.stream()
                 .map(range -> WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder()
                                 .setKey(range.key())
@@ -194,7 +194,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                                 .setPrevKv(true))
                         .build())
                 .toList();
-        V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, questions);
+        V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);
         Reply<WatchResponse> first = opened.first();
         Reply<Watch> start = new Reply<>(
                 watch,
@@ -210,7 +210,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
-        return calls.ask(V3Method.RANGE, calls.question()).map(_ -> true);
+        return calls.call(V3Method.RANGE, calls.query()).map(_ -> true);
     }
 
     /**
@@ -222,13 +222,13 @@ public final class V3Client implements ClusterClient, KeyHistory {
         RequestOp empty = RequestOp.newBuilder()
                 .setRequestTxn(TxnRequest.getDefaultInstance())
                 .build();
-        var _ = calls.ask(
+        var _ = calls.call(
                 V3Method.TXN, TxnRequest.newBuilder().addSuccess(empty).build());
     }
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        Reply<MemberListResponse> reply = calls.ask(V3Method.MEMBERS, MemberListRequest.getDefaultInstance());
+        Reply<MemberListResponse> reply = calls.call(V3Method.MEMBERS, MemberListRequest.getDefaultInstance());
         return reply.map(list -> list.getMembersList().stream()
                 .sorted(Comparator.comparing(io.e3fx.messages.Member::getID, Long::compareUnsigned))
                 .map(member -> new Member(
@@ -241,9 +241,9 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /** etcd's gRPC proxy advertises an address without a scheme. */
-    private static List<URI> urls(List<String> texts, Endpoint asked) {
+    private static List<URI> urls(List<String> texts, Endpoint contacted) {
         return texts.stream()
-                .map(text -> text.contains("://") ? text : asked.uri().getScheme() + "://" + text)
+                .map(text -> text.contains("://") ? text : contacted.uri().getScheme() + "://" + text)
                 .map(URI::create)
                 .toList();
     }
@@ -252,9 +252,9 @@ public final class V3Client implements ClusterClient, KeyHistory {
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
         Reply<StatusResponse> reply;
         try {
-            reply = calls.ask(V3Method.STATUS, StatusRequest.getDefaultInstance());
-        } catch (RefusedException rejected) {
-            return untoldStats(rejected.endpoint().orElseThrow(() -> rejected));
+            reply = calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance());
+        } catch (RejectedException rejected) {
+            return statsWithoutStatus(rejected.endpoint().orElseThrow(() -> rejected));
         }
         StatusResponse status = reply.value();
         long id = status.getHeader().getMemberId();
@@ -279,7 +279,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /** For a member that has just rejected Status. If it cannot serve a linearizable request, it has no quorum. */
-    private Reply<MemberStats> untoldStats(Endpoint member) throws EtcdException, InterruptedException {
+    private Reply<MemberStats> statsWithoutStatus(Endpoint member) throws EtcdException, InterruptedException {
         try {
             return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNTOLD);
         } catch (UnavailableException failure) {
@@ -287,7 +287,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                     .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
                 // A learner serves no MemberList, so all that is known is that it responds.
                 OptionalLong none = OptionalLong.empty();
-                return new Reply<>(untold("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
+                return new Reply<>(minimalStats("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
             }
             return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
         }
@@ -295,11 +295,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     private Reply<MemberStats> stats(MemberListRequest request, MemberStats.Role role)
             throws EtcdException, InterruptedException {
-        return calls.ask(V3Method.MEMBERS, request)
-                .map(list -> untold(Long.toHexString(list.getHeader().getMemberId()), role));
+        return calls.call(V3Method.MEMBERS, request)
+                .map(list -> minimalStats(Long.toHexString(list.getHeader().getMemberId()), role));
     }
 
-    private static MemberStats untold(String id, MemberStats.Role role) {
+    private static MemberStats minimalStats(String id, MemberStats.Role role) {
         return new MemberStats(id, "", role, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
@@ -317,13 +317,13 @@ public final class V3Client implements ClusterClient, KeyHistory {
     public Reply<Boolean> exists(Key path) throws EtcdException, InterruptedException {
         boolean isRoot = path.isRoot();
         List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
-        RangeRequest.Builder question = calls.question().toBuilder().setSerializable(true);
+        RangeRequest.Builder probe = calls.query().toBuilder().setSerializable(true);
         if (!below.isEmpty()) {
-            question.setKey(below.getFirst().key())
+            probe.setKey(below.getFirst().key())
                     .setRangeEnd(below.getFirst().rangeEnd())
                     .setLimit(1);
         }
-        return calls.ask(V3Method.RANGE, question.build())
+        return calls.call(V3Method.RANGE, probe.build())
                 .map(found -> isRoot || (!below.isEmpty() && found.getKvsCount() > 0));
     }
 
@@ -333,7 +333,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .setKey(Pairs.bytes(key.bytes()))
                 .setSerializable(true)
                 .build();
-        return calls.ask(V3Method.RANGE, request)
+        return calls.call(V3Method.RANGE, request)
                 .map(found -> found.getKvsList().stream().findFirst().map(pair -> Pairs.key(key, pair)));
     }
 
@@ -354,7 +354,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                     .setCountOnly(true)
                     .setSerializable(true)
                     .build();
-            keys += member.ask(V3Method.RANGE, request).value().getCount();
+            keys += member.call(V3Method.RANGE, request).value().getCount();
         }
         KeyCount count = new KeyCount(keys, KeyCount.Precision.EXACT);
         return before.map(_ -> count);

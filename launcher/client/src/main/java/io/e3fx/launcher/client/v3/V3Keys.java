@@ -55,7 +55,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public KeyAccess persistent(BooleanSupplier isCancelled) {
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
         return new V3Keys(
                 client, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
     }
@@ -73,14 +73,14 @@ final class V3Keys implements KeyAccess, Revisions {
         listing.begin();
         boolean mayHaveOwn = !isRoot
                 && !calls.readableOf(ByteRange.only(Pairs.bytes(path.bytes()))).isEmpty();
-        Reply<RangeResponse> reply = calls.ask(
+        Reply<RangeResponse> reply = calls.call(
                 V3Method.RANGE,
                 mayHaveOwn
                         ? RangeRequest.newBuilder()
                                 .setKey(Pairs.bytes(path.bytes()))
                                 .setRevision(calls.pinnedRevision())
                                 .build()
-                        : calls.question());
+                        : calls.query());
         Optional<KeyValue> own =
                 mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
         long revision = reply.etcdIndex().orElse(0);
@@ -102,7 +102,7 @@ final class V3Keys implements KeyAccess, Revisions {
         }
         if (!mayHaveOwn
                 && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
-            throw GrpcErrors.refused(Reason.PERMISSION_DENIED, "permission denied", path, revision, reply.endpoint());
+            throw GrpcErrors.rejected(Reason.PERMISSION_DENIED, "permission denied", path, revision, reply.endpoint());
         }
         return new Lookup(own.isPresent() ? Optional.of(key(path, own.get())) : Optional.empty(), revision);
     }
@@ -242,7 +242,7 @@ final class V3Keys implements KeyAccess, Revisions {
     /** Names the key by the next revision, and tries again when another write has taken that name. */
     private WriteOutcome append(Write write) throws EtcdException, InterruptedException {
         while (true) {
-            long next = calls.ask(V3Method.RANGE, calls.question()).etcdIndex().orElse(0) + 1;
+            long next = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
             Key key = calls.path(Pairs.bytes(write.key().prefix())
                     .concat(ByteString.copyFromUtf8(String.format(Locale.ROOT, "%020d", next))));
             WriteOutcome outcome = write(Write.create(key, write.value(), write.ttl()));

@@ -5,7 +5,7 @@ import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.Lease;
 import io.e3fx.launcher.client.LeaseAccess;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseKeepAliveRequest;
 import io.e3fx.messages.LeaseLeasesRequest;
@@ -31,7 +31,7 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public List<Long> ids() throws EtcdException, InterruptedException {
-        return calls.ask(V3Method.LEASES, LeaseLeasesRequest.getDefaultInstance()).value().getLeasesList().stream()
+        return calls.call(V3Method.LEASES, LeaseLeasesRequest.getDefaultInstance()).value().getLeasesList().stream()
                 .map(LeaseStatus::getID)
                 .sorted(Long::compareUnsigned)
                 .toList();
@@ -39,24 +39,24 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Optional<Lease> read(long id) throws EtcdException, InterruptedException {
-        LeaseTimeToLiveResponse answer = calls.ask(
+        LeaseTimeToLiveResponse response = calls.call(
                         V3Method.TIME_TO_LIVE,
                         LeaseTimeToLiveRequest.newBuilder()
                                 .setID(id)
                                 .setKeys(true)
                                 .build())
                 .value();
-        if (answer.getGrantedTTL() == 0) {
+        if (response.getGrantedTTL() == 0) {
             return Optional.empty();
         }
         return Optional.of(new Lease(
                 id,
-                Duration.ofSeconds(answer.getGrantedTTL()),
-                calls.scheduler().instant().plusSeconds(Math.max(0, answer.getTTL())),
-                answer.getKeysCount(),
-                answer.getKeysList().stream()
+                Duration.ofSeconds(response.getGrantedTTL()),
+                calls.scheduler().instant().plusSeconds(Math.max(0, response.getTTL())),
+                response.getKeysCount(),
+                response.getKeysList().stream()
                         .sorted(ByteString.unsignedLexicographicalComparator())
-                        .limit(Lease.MOST_KEYS)
+                        .limit(Lease.MAX_KEYS)
                         .map(calls::path)
                         .toList()));
     }
@@ -65,7 +65,7 @@ final class V3LeaseAccess implements LeaseAccess {
     public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
         // Since 3.7, etcd omits the lease from keys-only responses.
         long id = calls
-                .ask(
+                .call(
                         V3Method.RANGE,
                         RangeRequest.newBuilder()
                                 .setKey(Pairs.bytes(key.bytes()))
@@ -86,7 +86,7 @@ final class V3LeaseAccess implements LeaseAccess {
 
     @Override
     public Duration renew(long id) throws EtcdException, InterruptedException {
-        return Duration.ofSeconds(calls.ask(
+        return Duration.ofSeconds(calls.call(
                         V3Method.KEEP_ALIVE,
                         LeaseKeepAliveRequest.newBuilder().setID(id).build())
                 .value()
@@ -96,11 +96,11 @@ final class V3LeaseAccess implements LeaseAccess {
     @Override
     public void revoke(long id) throws EtcdException, InterruptedException {
         try {
-            var _ = calls.ask(
+            var _ = calls.call(
                     V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
-        } catch (RefusedException refused) {
-            if (refused.error().httpStatus() != NOT_FOUND) {
-                throw refused;
+        } catch (RejectedException rejected) {
+            if (rejected.error().httpStatus() != NOT_FOUND) {
+                throw rejected;
             }
         }
     }

@@ -38,7 +38,7 @@ final class V3Maintenance implements Maintenance {
     @Override
     public Status status(Endpoint member) throws EtcdException, InterruptedException {
         return status(calls.via(member)
-                .ask(V3Method.STATUS, StatusRequest.getDefaultInstance())
+                .call(V3Method.STATUS, StatusRequest.getDefaultInstance())
                 .value());
     }
 
@@ -77,15 +77,15 @@ final class V3Maintenance implements Maintenance {
 
     @Override
     public void compact(long index) throws EtcdException, InterruptedException {
-        calls.ask(
+        calls.call(
                 V3Method.COMPACT,
                 CompactionRequest.newBuilder().setRevision(index).build());
     }
 
     @Override
     public void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException {
-        calls.patient(member)
-                .ask(
+        calls.withLongTimeouts(member)
+                .call(
                         V3Method.COMPACT,
                         CompactionRequest.newBuilder()
                                 .setRevision(revision)
@@ -95,17 +95,17 @@ final class V3Maintenance implements Maintenance {
 
     @Override
     public void requireRoot() throws EtcdException, InterruptedException {
-        calls.ask(V3Method.USERS, AuthUserListRequest.getDefaultInstance());
+        calls.call(V3Method.USERS, AuthUserListRequest.getDefaultInstance());
     }
 
     @Override
     public void defragment(Endpoint member) throws EtcdException, InterruptedException {
-        calls.patient(member).ask(V3Method.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
+        calls.withLongTimeouts(member).call(V3Method.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
     }
 
     @Override
     public void disarm(Alarm alarm) throws EtcdException, InterruptedException {
-        calls.ask(
+        calls.call(
                 V3Method.ALARM,
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
@@ -121,7 +121,7 @@ final class V3Maintenance implements Maintenance {
     @Override
     public void moveLeader(Endpoint leader, String memberId) throws EtcdException, InterruptedException {
         calls.via(leader)
-                .ask(
+                .call(
                         V3Method.MOVE_LEADER,
                         MoveLeaderRequest.newBuilder()
                                 .setTargetID(Long.parseUnsignedLong(memberId, 16))
@@ -129,24 +129,24 @@ final class V3Maintenance implements Maintenance {
     }
 
     @Override
-    public void snapshot(Endpoint member, Parts parts) throws EtcdException, IOException, InterruptedException {
+    public void snapshot(Endpoint member, ChunkSink parts) throws EtcdException, IOException, InterruptedException {
         V3Calls.Opened<SnapshotResponse> opened =
-                calls.patient(member).open(V3Method.SNAPSHOT, List.of(SnapshotRequest.getDefaultInstance()));
-        try (V3Transport.Responses<SnapshotResponse> answer = opened.answer()) {
+                calls.withLongTimeouts(member).open(V3Method.SNAPSHOT, List.of(SnapshotRequest.getDefaultInstance()));
+        try (V3Transport.Responses<SnapshotResponse> response = opened.response()) {
             Optional<SnapshotResponse> part = Optional.of(opened.first().value());
             while (part.isPresent()
-                    && parts.take(part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
-                part = next(answer, member);
+                    && parts.accept(part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
+                part = next(response, member);
             }
         }
     }
 
-    private static Optional<SnapshotResponse> next(V3Transport.Responses<SnapshotResponse> answer, Endpoint member)
+    private static Optional<SnapshotResponse> next(V3Transport.Responses<SnapshotResponse> response, Endpoint member)
             throws EtcdException, InterruptedException {
         try {
-            return answer.next();
-        } catch (GrpcException refusal) {
-            throw broken(member, new IOException(refusal.text(), refusal));
+            return response.next();
+        } catch (GrpcException rejection) {
+            throw broken(member, new IOException(rejection.text(), rejection));
         } catch (InterruptedIOException e) {
             throw EndpointRotation.interruption(e);
         } catch (IOException e) {

@@ -37,7 +37,7 @@ public final class V3Stream<A extends Message> implements AutoCloseable {
         Endpoint endpoint = opened.first().endpoint();
         try {
             try {
-                return opened.answer().next();
+                return opened.response().next();
             } catch (GrpcException status) {
                 throw GrpcErrors.of(endpoint, rpc, status);
             }
@@ -50,6 +50,6 @@ public final class V3Stream<A extends Message> implements AutoCloseable {
 
     @Override
     public void close() {
-        opened.answer().close();
+        opened.response().close();
     }
 }

@@ -25,7 +25,7 @@ interface V3Transport extends AutoCloseable {
     }
 
     /** Calls a unary method. */
-    <A extends Message> A ask(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
+    <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
             throws IOException, GrpcException, InterruptedException;
 
     /** Opens a streaming call. */
@@ -34,7 +34,7 @@ interface V3Transport extends AutoCloseable {
             throws IOException, InterruptedException;
 
     /** Returns a transport with long timeouts, for slow calls with a single request. */
-    V3Transport patient();
+    V3Transport withLongTimeouts();
 
     /** Returns a transport with a lower response size limit, for unary calls. */
     V3Transport withMaxReplyBytes(long maxBytes);

@@ -21,7 +21,7 @@ class UrlKeyPathTest {
         "/..., /...",
         "/a b, /a b"
     })
-    void keysAreCleanedAsMembersStoreThem(String key, String clean) {
+    void normalizesKeysLikeTheServer(String key, String clean) {
         assertThat(UrlKeyPath.clean(key)).isEqualTo(clean);
     }
 
@@ -49,12 +49,12 @@ class UrlKeyPathTest {
     }
 
     @Test
-    void blanksArePlusSignsAndPlusSignsAreEscapedInParameters() {
+    void encodesSpacesAndPlusSignsInParameters() {
         assertThat(UrlKeyPath.encodeParameter("a b+c&d=é%")).isEqualTo("a+b%2Bc%26d%3D%C3%A9%25");
     }
 
     @Test
-    void halfASurrogatePairCannotBeSent() {
+    void unpairedSurrogateIsNotEncodable() {
         assertThat(UrlKeyPath.isEncodable("a\ud83d")).isFalse();
         assertThat(UrlKeyPath.isEncodable("a😀")).isTrue();
     }

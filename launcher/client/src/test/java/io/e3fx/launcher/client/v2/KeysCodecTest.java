@@ -27,7 +27,7 @@ class KeysCodecTest {
     private static final long ENOUGH = 1 << 24;
 
     @Test
-    void aSetIsReadWithItsPreviousNode() throws IOException {
+    void parsesSetEventWithPreviousNode() throws IOException {
         Event event = read("{\"action\":\"set\",\"node\":{\"key\":\"/foo\",\"value\":\"b\",\"modifiedIndex\":9,"
                 + "\"createdIndex\":9},\"prevNode\":{\"key\":\"/foo\",\"value\":\"a\",\"modifiedIndex\":8,"
                 + "\"createdIndex\":7}}\n");
@@ -55,7 +55,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void childrenKeepTheirOrderAndTheirChildren() throws IOException {
+    void preservesChildOrderAndNesting() throws IOException {
         Event event = read("{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":["
                 + "{\"key\":\"/d/b\",\"dir\":true,\"nodes\":[{\"key\":\"/d/b/x\",\"value\":\"1\",\"modifiedIndex\":5,"
                 + "\"createdIndex\":5}],\"modifiedIndex\":5,\"createdIndex\":5},"
@@ -67,7 +67,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void aTreeDeeperThanAStackIsRead() throws IOException {
+    void parsesDeepTreeWithoutStackOverflow() throws IOException {
         int depth = 4000;
         StringBuilder json = new StringBuilder("{\"action\":\"get\",\"node\":");
         json.repeat("{\"key\":\"/k\",\"dir\":true,\"nodes\":[", depth);
@@ -86,7 +86,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void goesEscapesAndReplacementCharactersAreRead() throws IOException {
+    void parsesGoEscapesAndReplacementCharacters() throws IOException {
         Event event = read("{\"action\":\"get\",\"node\":{\"key\":\"/\\u003ca\\u0026\\ufffd\",\"value\":\"\\u0000\\n😀"
                 + "\\u2028\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
@@ -94,7 +94,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void bytesThatAreNoUtf8BecomeReplacementCharacters() throws IOException {
+    void replacesInvalidUtf8() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.write("{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"a".getBytes(StandardCharsets.UTF_8));
         body.write(0xff);
@@ -106,7 +106,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void unknownFieldsArePassedOver() throws IOException {
+    void skipsUnknownFields() throws IOException {
         Event event = read("{\"x\":{\"y\":[1]},\"action\":\"delete\",\"node\":{\"z\":[{}],\"key\":\"/k\","
                 + "\"modifiedIndex\":2,\"createdIndex\":1}}");
 
@@ -134,12 +134,12 @@ class KeysCodecTest {
                 "{\"action\":\"set\",\"node\":{}} {}",
                 "<html>"
             })
-    void whatIsNoAnswerIsMalformed(String json) {
+    void rejectsMalformedResponse(String json) {
         assertThatThrownBy(() -> read(json)).isInstanceOf(MalformedException.class);
     }
 
     @Test
-    void aBodyAtTheLimitIsReadAndOneBeyondIsNot() throws IOException {
+    void enforcesBodySizeLimit() throws IOException {
         byte[] body = "{\"action\":\"get\",\"node\":{\"key\":\"/k\"}}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(JsonBody.read(new ByteArrayInputStream(body), body.length, KeysCodec::event)

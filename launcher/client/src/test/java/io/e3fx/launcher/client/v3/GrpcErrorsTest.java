@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +22,6 @@ class GrpcErrorsTest {
     void onlyAClearRejectionMeansThatATransactionWasNotApplied(int status, String text, boolean isUnknown)
             throws Exception {
         assertThat(GrpcErrors.of(Endpoint.parse("127.0.0.1:2379"), V3Method.TXN, new GrpcException(status, text)))
-                .isInstanceOf(isUnknown ? OutcomeUnknownException.class : RefusedException.class);
+                .isInstanceOf(isUnknown ? OutcomeUnknownException.class : RejectedException.class);
     }
 }

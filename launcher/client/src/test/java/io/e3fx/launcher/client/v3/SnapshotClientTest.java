@@ -10,7 +10,7 @@ import io.e3fx.launcher.client.ClientOptions;
 import io.e3fx.launcher.client.Event;
 import io.e3fx.launcher.client.Key;
 import io.e3fx.launcher.client.KeyHistory.Coverage;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.Watch;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
@@ -84,10 +84,10 @@ class SnapshotClientTest {
         assertThat(client.leases().ids()).containsExactly(7L);
         assertThat(client.leases().read(7).orElseThrow().keys()).hasSize(5);
         Accounts accounts = client.accounts().read();
-        assertThat(accounts.isOn()).isTrue();
+        assertThat(accounts.isEnabled()).isTrue();
         assertThat(accounts.user("ann")).isPresent();
         assertThatThrownBy(() -> client.leases().revoke(7))
-                .isInstanceOf(RefusedException.class)
+                .isInstanceOf(RejectedException.class)
                 .hasMessageContaining("read-only");
     }
 
@@ -96,7 +96,7 @@ class SnapshotClientTest {
                 .setLimit(2)
                 .setRevision(revision)
                 .build();
-        return client.calls().ask(V3Method.RANGE, request).value();
+        return client.calls().call(V3Method.RANGE, request).value();
     }
 
     private static Change put(String key, long revision, int subRevision, int valueBytes) {

@@ -36,7 +36,7 @@ public final class CtlV3 {
     private static final String API_LEVEL = "3.4";
 
     /** The etcdctl commands and options that e3fx does not support. */
-    public static final Set<String> ELSEWHERE = Set.of(
+    public static final Set<String> UNSUPPORTED = Set.of(
             "check",
             "elect",
             "hashkv",
@@ -342,7 +342,7 @@ public final class CtlV3 {
             String word = unmatched.getUnmatched().getFirst().split("=", 2)[0];
             boolean isFlag = unmatched.isUnknownOption();
             message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
-            if (ELSEWHERE.contains(word)) {
+            if (UNSUPPORTED.contains(word)) {
                 message = word + " is not supported by e3fx; use etcd's own etcdctl";
             }
         }

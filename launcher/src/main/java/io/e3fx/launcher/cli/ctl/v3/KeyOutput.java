@@ -117,12 +117,12 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
             return;
         }
         if (!isValueOnly) {
-            shown(pair.getKey().toByteArray());
+            printBytes(pair.getKey().toByteArray());
         }
-        shown(pair.getValue().toByteArray());
+        printBytes(pair.getValue().toByteArray());
     }
 
-    private void shown(byte[] bytes) {
+    private void printBytes(byte[] bytes) {
         if (isHex) {
             output.line(GoFormat.hexadecimal(bytes));
         } else {

@@ -45,8 +45,8 @@ record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> e
     }
 
     /** Returns the value of a boolean flag, or the given default if the flag is not on the command line. */
-    boolean isOr(V3Flag flag, boolean usual) {
-        return typed(flag).map(Boolean::parseBoolean).orElse(usual);
+    boolean isOr(V3Flag flag, boolean fallback) {
+        return typed(flag).map(Boolean::parseBoolean).orElse(fallback);
     }
 
     long number(V3Flag flag) {

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli.ctl.v3;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.messages.AuthDisableRequest;
 import io.e3fx.messages.AuthEnableRequest;
@@ -47,23 +47,23 @@ final class V3AuthCommands {
     static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth enable command does not accept any arguments");
         try {
-            session.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
-        } catch (RefusedException e) {
+            session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
+        } catch (RejectedException e) {
             if (!V3Session.problem(e).equals("etcdserver: root user does not have root role")) {
                 throw e;
             }
-            session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(ROOT));
-            session.ask(
+            session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(ROOT));
+            session.send(
                     V3Method.GRANT_ROLE,
                     AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT));
-            session.ask(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
+            session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
         }
         session.output().line("Authentication Enabled");
     }
 
     static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "auth disable command does not accept any arguments");
-        session.ask(V3Method.DISABLE_AUTH, AuthDisableRequest.newBuilder());
+        session.send(V3Method.DISABLE_AUTH, AuthDisableRequest.newBuilder());
         session.output().line("Authentication Disabled");
     }
 
@@ -84,8 +84,8 @@ final class V3AuthCommands {
             password = colon < 0 ? newPassword(name, session) : name.substring(colon + 1);
             name = colon < 0 ? name : name.substring(0, colon);
         }
-        Message answer = session.ask(V3Method.ADD_USER, request.setName(name).setPassword(password));
-        session.output().done(answer, "User " + name + " created");
+        Message response = session.send(V3Method.ADD_USER, request.setName(name).setPassword(password));
+        session.output().done(response, "User " + name + " created");
     }
 
     static void changePassword(V3Session session)
@@ -93,10 +93,10 @@ final class V3AuthCommands {
         String name = session.arguments()
                 .words(1, "user passwd command requires user name as its argument")
                 .getFirst();
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.CHANGE_PASSWORD,
                 AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
-        session.output().done(answer, "Password updated");
+        session.output().done(response, "Password updated");
     }
 
     /** Prompts for the password twice. With {@code --interactive=false}, reads the first word of standard input. */
@@ -120,20 +120,20 @@ final class V3AuthCommands {
 
     static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user delete command requires user name as its argument");
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
-        session.output().done(answer, "User " + name + " deleted");
+        session.output().done(response, "User " + name + " deleted");
     }
 
     static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "user get command requires user name as its argument");
-        AuthUserGetResponse answer =
-                session.ask(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
-        List<String> roles = answer.getRolesList();
+        AuthUserGetResponse response =
+                session.send(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
+        List<String> roles = response.getRolesList();
         V3Output output = session.output();
         if (!session.arguments().is(V3Flag.DETAIL)) {
             String list = roles.isEmpty() ? "" : " " + String.join(" ", roles);
-            output.doneWithoutFields(answer, "User: " + name + "\nRoles:" + list);
+            output.doneWithoutFields(response, "User: " + name + "\nRoles:" + list);
             return;
         }
         output.line("User: " + name);
@@ -145,10 +145,10 @@ final class V3AuthCommands {
 
     static void listUsers(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "user list command requires no arguments");
-        AuthUserListResponse answer = session.ask(V3Method.USERS, AuthUserListRequest.newBuilder());
+        AuthUserListResponse response = session.send(V3Method.USERS, AuthUserListRequest.newBuilder());
         switch (session.output().format()) {
-            case SIMPLE -> answer.getUsersList().forEach(session.output()::line);
-            case JSON -> session.output().json(answer);
+            case SIMPLE -> response.getUsersList().forEach(session.output()::line);
+            case JSON -> session.output().json(response);
             case FIELDS, TABLE -> throw session.output().unsupported();
         }
     }
@@ -156,49 +156,49 @@ final class V3AuthCommands {
     static void grantRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
                 session.arguments().words(2, "user grant command requires user name and role name as its argument");
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.GRANT_ROLE,
                 AuthUserGrantRoleRequest.newBuilder().setUser(words.get(0)).setRole(words.get(1)));
-        session.output().done(answer, "Role " + words.get(1) + " is granted to user " + words.get(0));
+        session.output().done(response, "Role " + words.get(1) + " is granted to user " + words.get(0));
     }
 
     static void revokeRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         List<String> words =
                 session.arguments().words(2, "user revoke-role requires user name and role name as its argument");
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.REVOKE_ROLE,
                 AuthUserRevokeRoleRequest.newBuilder().setName(words.get(0)).setRole(words.get(1)));
-        session.output().done(answer, "Role " + words.get(1) + " is revoked from user " + words.get(0));
+        session.output().done(response, "Role " + words.get(1) + " is revoked from user " + words.get(0));
     }
 
     static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role add command requires role name as its argument");
-        Message answer =
-                session.ask(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
-        session.output().done(answer, "Role " + name + " created");
+        Message response =
+                session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
+        session.output().done(response, "Role " + name + " created");
     }
 
     static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         String name = name(session, "role delete command requires role name as its argument");
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
-        session.output().done(answer, "Role " + name + " deleted");
+        session.output().done(response, "Role " + name + " deleted");
     }
 
     static void listRoles(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         session.arguments().words(0, "role list command requires no arguments");
-        AuthRoleListResponse answer = session.ask(V3Method.ROLES, AuthRoleListRequest.newBuilder());
-        List<String> roles = answer.getRolesList();
+        AuthRoleListResponse response = session.send(V3Method.ROLES, AuthRoleListRequest.newBuilder());
+        List<String> roles = response.getRolesList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> roles.forEach(output::line);
             case FIELDS -> {
-                output.header(answer.getHeader());
+                output.header(response.getHeader());
                 StringBuilder names = new StringBuilder("\"Roles\" :");
                 roles.forEach(role -> names.append(' ').append(GoFormat.quoted(role)));
                 output.line(names.toString());
             }
-            case JSON -> output.json(answer);
+            case JSON -> output.json(response);
             case TABLE -> throw output.unsupported();
         }
     }
@@ -209,9 +209,9 @@ final class V3AuthCommands {
 
     private static void role(String name, V3Session session)
             throws EtcdException, V3CommandException, InterruptedException {
-        AuthRoleGetResponse answer =
-                session.ask(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
-        List<Permission> permissions = answer.getPermList();
+        AuthRoleGetResponse response =
+                session.send(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
+        List<Permission> permissions = response.getPermList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> {
@@ -222,22 +222,22 @@ final class V3AuthCommands {
                 ranges(permissions, Permission.Type.READ, output);
             }
             case FIELDS -> {
-                output.header(answer.getHeader());
+                output.header(response.getHeader());
                 for (Permission permission : permissions) {
                     output.field("PermType", " " + permission.getPermType());
                     output.bytesField("Key", permission.getKey());
                     output.bytesField("RangeEnd", permission.getRangeEnd());
                 }
             }
-            case JSON -> output.json(answer);
+            case JSON -> output.json(response);
             case TABLE -> throw output.unsupported();
         }
     }
 
     /** Prints the ranges of all permissions except those of the given type. */
-    private static void ranges(List<Permission> permissions, Permission.Type butOf, V3Output output) {
+    private static void ranges(List<Permission> permissions, Permission.Type excluded, V3Output output) {
         permissions.stream()
-                .filter(permission -> permission.getPermType() != butOf)
+                .filter(permission -> permission.getPermType() != excluded)
                 .map(V3AuthCommands::range)
                 .forEach(range -> output.line("\t" + range));
     }
@@ -271,12 +271,12 @@ final class V3AuthCommands {
                 .setPermType(Permission.Type.valueOf(type))
                 .setKey(range.key())
                 .setRangeEnd(range.end());
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(words.getFirst())
                         .setPerm(permission));
-        session.output().done(answer, "Role " + words.getFirst() + " updated");
+        session.output().done(response, "Role " + words.getFirst() + " updated");
     }
 
     static void revokePermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
@@ -286,14 +286,14 @@ final class V3AuthCommands {
                     "role revoke-permission command requires role name and key [endkey] as its argument");
         }
         V3Arguments.Range range = session.arguments().range(words.subList(1, words.size()));
-        Message answer = session.ask(
+        Message response = session.send(
                 V3Method.REVOKE_PERMISSION,
                 AuthRoleRevokePermissionRequest.newBuilder()
                         .setRole(words.getFirst())
                         .setKey(range.key())
                         .setRangeEnd(range.end()));
         String what = range.end().isEmpty() ? "key " + words.get(1) : "range " + range(words.get(1), range.end());
-        session.output().done(answer, "Permission of " + what + " is revoked from role " + words.getFirst());
+        session.output().done(response, "Permission of " + what + " is revoked from role " + words.getFirst());
     }
 
     private static String name(V3Session session, String problem) throws V3CommandException {

@@ -10,7 +10,7 @@ final class V3CommandException extends Exception {
     static final int NO_CONNECTION = 2;
     static final int BAD_INPUT = 3;
     static final int NOT_SUPPORTED = 4;
-    static final int ENDED_BY_MEMBER = 5;
+    static final int CANCELLED_BY_SERVER = 5;
     static final int BAD_ARGUMENTS = 128;
 
     private final int status;

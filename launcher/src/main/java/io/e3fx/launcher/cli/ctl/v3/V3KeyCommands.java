@@ -40,11 +40,11 @@ final class V3KeyCommands {
             }
             request.setValue(ByteString.copyFrom(value));
         }
-        KeyOutput.of(session).put(session.ask(V3Method.PUT, request));
+        KeyOutput.of(session).put(session.send(V3Method.PUT, request));
     }
 
     /** Builds a put request for a transaction, where the value cannot come from standard input. */
-    static PutRequest.Builder wholePut(V3Arguments arguments) throws V3CommandException {
+    static PutRequest.Builder putWithValue(V3Arguments arguments) throws V3CommandException {
         PutRequest.Builder request = put(arguments);
         if (!request.getIgnoreValue() && arguments.words().size() < 2) {
             throw V3CommandException.arguments(NO_VALUE);
@@ -77,11 +77,11 @@ final class V3KeyCommands {
         if (arguments.is(V3Flag.COUNT_ONLY) && output.isSimple()) {
             throw V3CommandException.arguments("--count-only is only for `--write-out=fields` and json");
         }
-        RangeResponse answer = session.ask(V3Method.RANGE, request);
+        RangeResponse response = session.send(V3Method.RANGE, request);
         if (arguments.is(V3Flag.PRINT_VALUE_ONLY) && !output.isSimple()) {
             throw V3CommandException.arguments("print-value-only is only for `--write-out=simple`");
         }
-        KeyOutput.of(session).range(answer);
+        KeyOutput.of(session).range(response);
     }
 
     static RangeRequest.Builder get(V3Arguments arguments) throws V3CommandException {
@@ -125,7 +125,7 @@ final class V3KeyCommands {
     }
 
     static void delete(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        KeyOutput.of(session).delete(session.ask(V3Method.DELETE_RANGE, delete(session.arguments())));
+        KeyOutput.of(session).delete(session.send(V3Method.DELETE_RANGE, delete(session.arguments())));
     }
 
     static DeleteRangeRequest.Builder delete(V3Arguments arguments) throws V3CommandException {
@@ -148,7 +148,7 @@ final class V3KeyCommands {
             throw new V3CommandException(
                     V3CommandException.FAILED, "strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
         }
-        session.ask(
+        session.send(
                 V3Method.COMPACT,
                 CompactionRequest.newBuilder()
                         .setRevision(Long.parseLong(revision))

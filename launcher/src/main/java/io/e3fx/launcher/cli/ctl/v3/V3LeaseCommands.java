@@ -59,28 +59,28 @@ final class V3LeaseCommands {
         if (!ttl.matches("-?[0-9]{1,18}")) {
             throw V3CommandException.arguments("bad TTL (" + syntax("ParseInt", ttl) + ")");
         }
-        LeaseGrantResponse answer;
+        LeaseGrantResponse response;
         try {
-            answer = session.ask(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(Long.parseLong(ttl)));
+            response = session.send(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(Long.parseLong(ttl)));
         } catch (EtcdException e) {
             throw new V3CommandException(
                     V3CommandException.FAILED, "failed to grant lease (" + V3Session.problem(e) + ")");
         }
         show(
                 session,
-                new Lease(answer.getHeader(), answer.getID(), answer.getTTL()),
-                "lease " + shown(answer.getID()) + " granted with TTL(" + answer.getTTL() + "s)",
-                header -> header.with("ID", answer.getID())
-                        .with("TTL", answer.getTTL())
+                new Lease(response.getHeader(), response.getID(), response.getTTL()),
+                "lease " + hex(response.getID()) + " granted with TTL(" + response.getTTL() + "s)",
+                header -> header.with("ID", response.getID())
+                        .with("TTL", response.getTTL())
                         .with("Error", ""));
     }
 
     static void revoke(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease revoke command needs 1 argument");
         try {
-            LeaseRevokeResponse answer =
-                    session.ask(V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
-            session.output().done(answer, "lease " + shown(id) + " revoked");
+            LeaseRevokeResponse response =
+                    session.send(V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
+            session.output().done(response, "lease " + hex(id) + " revoked");
         } catch (EtcdException e) {
             throw new V3CommandException(
                     V3CommandException.FAILED, "failed to revoke lease (" + V3Session.problem(e) + ")");
@@ -90,15 +90,15 @@ final class V3LeaseCommands {
     static void timeToLive(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease timetolive command needs lease ID as argument");
         boolean hasKeys = session.arguments().is(V3Flag.KEYS);
-        LeaseTimeToLiveResponse answer = ask(
+        LeaseTimeToLiveResponse response = send(
                 session,
                 V3Method.TIME_TO_LIVE,
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(hasKeys));
-        long ttl = answer.getTTL();
-        long granted = answer.getGrantedTTL();
-        List<ByteString> keys = answer.getKeysList();
-        String sentence = "lease "
-                + shown(id)
+        long ttl = response.getTTL();
+        long granted = response.getGrantedTTL();
+        List<ByteString> keys = response.getKeysList();
+        String message = "lease "
+                + hex(id)
                 + " granted with TTL("
                 + granted
                 + "s), remaining("
@@ -111,12 +111,12 @@ final class V3LeaseCommands {
                         : "");
         show(
                 session,
-                new Lease(answer.getHeader(), answer.getID(), ttl),
-                ttl < 0 && granted == 0 ? "lease " + shown(id) + " already expired" : sentence,
+                new Lease(response.getHeader(), response.getID(), ttl),
+                ttl < 0 && granted == 0 ? "lease " + hex(id) + " already expired" : message,
                 header -> header.with("id", id)
                         .with("ttl", ttl)
                         .with("granted-ttl", granted)
-                        .with("keys", V3Output.toJson(answer).fields().getOrDefault("keys", JsonObject.NULL)));
+                        .with("keys", V3Output.toJson(response).fields().getOrDefault("keys", JsonObject.NULL)));
         if (session.output().format() == V3Output.Format.FIELDS) {
             session.output().field("GrantedTTL", granted);
             keys.forEach(key -> session.output().bytesField("Key", key));
@@ -124,20 +124,20 @@ final class V3LeaseCommands {
     }
 
     static void list(V3Session session) throws V3CommandException, InterruptedException {
-        LeaseLeasesResponse answer = ask(session, V3Method.LEASES, LeaseLeasesRequest.newBuilder());
-        List<Long> ids = answer.getLeasesList().stream().map(LeaseStatus::getID).toList();
+        LeaseLeasesResponse response = send(session, V3Method.LEASES, LeaseLeasesRequest.newBuilder());
+        List<Long> ids = response.getLeasesList().stream().map(LeaseStatus::getID).toList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> {
                 output.line("found " + ids.size() + " leases");
-                ids.forEach(id -> output.line(shown(id)));
+                ids.forEach(id -> output.line(hex(id)));
             }
             case FIELDS -> {
-                output.header(answer.getHeader());
+                output.header(response.getHeader());
                 ids.forEach(id -> output.field("ID", id));
             }
             case JSON ->
-                output.json(V3Output.toJson(answer.getHeader())
+                output.json(V3Output.toJson(response.getHeader())
                         .with(
                                 "leases",
                                 ids.stream()
@@ -152,21 +152,21 @@ final class V3LeaseCommands {
         long id = id(session, "lease keep-alive command needs lease ID as argument");
         boolean isOnce = session.arguments().is(V3Flag.ONCE);
         while (true) {
-            LeaseKeepAliveResponse answer = renewed(session, id);
-            long ttl = answer.getTTL();
+            LeaseKeepAliveResponse response = renewed(session, id);
+            long ttl = response.getTTL();
             if (ttl <= 0) {
                 if (isOnce) {
                     throw new V3CommandException(V3CommandException.NO_CONNECTION, NOT_FOUND);
                 }
                 if (session.output().isSimple()) {
-                    session.output().line("lease " + shown(id) + " expired or revoked.");
+                    session.output().line("lease " + hex(id) + " expired or revoked.");
                 }
                 return;
             }
             show(
                     session,
-                    new Lease(answer.getHeader(), id, ttl),
-                    "lease " + shown(id) + " keepalived with TTL(" + ttl + ")",
+                    new Lease(response.getHeader(), id, ttl),
+                    "lease " + hex(id) + " keepalived with TTL(" + ttl + ")",
                     header -> header.with("ID", id).with("TTL", ttl));
             if (isOnce) {
                 return;
@@ -190,11 +190,11 @@ final class V3LeaseCommands {
      *
      * @param json adds its fields to those of the header, which etcdctl does not nest here
      */
-    private static void show(V3Session session, Lease lease, String sentence, UnaryOperator<JsonObject> json)
+    private static void show(V3Session session, Lease lease, String message, UnaryOperator<JsonObject> json)
             throws V3CommandException {
         V3Output output = session.output();
         switch (output.format()) {
-            case SIMPLE -> output.line(sentence);
+            case SIMPLE -> output.line(message);
             case FIELDS -> {
                 output.header(lease.header());
                 output.field("ID", lease.id());
@@ -205,10 +205,10 @@ final class V3LeaseCommands {
         }
     }
 
-    private static <A extends Message> A ask(V3Session session, V3Method<A> method, Message.Builder request)
+    private static <A extends Message> A send(V3Session session, V3Method<A> method, Message.Builder request)
             throws V3CommandException, InterruptedException {
         try {
-            return session.ask(method, request);
+            return session.send(method, request);
         } catch (EtcdException e) {
             throw new V3CommandException(V3CommandException.NO_CONNECTION, V3Session.problem(e));
         }
@@ -218,7 +218,7 @@ final class V3LeaseCommands {
         return id(session.arguments().words(1, problem).getFirst(), BAD_ID);
     }
 
-    private static String shown(long id) {
+    private static String hex(long id) {
         return HexFormat.of().toHexDigits(id);
     }
 }

@@ -24,7 +24,7 @@ final class V3MaintenanceCommands {
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setMemberID(alarm.getMemberID())
                     .setAlarm(alarm.getAlarm());
-            disarmed.addAllAlarms(session.ask(V3Method.ALARM, request).getAlarmsList());
+            disarmed.addAllAlarms(session.send(V3Method.ALARM, request).getAlarmsList());
         }
         if (session.output().format() == V3Output.Format.JSON) {
             disarmed.clearHeader(); // As in etcdctl.
@@ -37,7 +37,7 @@ final class V3MaintenanceCommands {
         if (!session.arguments().words().isEmpty()) {
             throw V3CommandException.arguments("alarm " + command + " command accepts no arguments");
         }
-        return session.ask(V3Method.ALARM.asRead(), AlarmRequest.newBuilder());
+        return session.send(V3Method.ALARM.asRead(), AlarmRequest.newBuilder());
     }
 
     private static void print(AlarmResponse response, V3Output output) throws V3CommandException {
@@ -66,7 +66,7 @@ final class V3MaintenanceCommands {
         boolean hasFailed = false;
         for (String endpoint : V3MemberCommands.endpoints(session)) {
             try {
-                session.askAt(endpoint, V3Method.DEFRAGMENT, DefragmentRequest.newBuilder());
+                session.sendTo(endpoint, V3Method.DEFRAGMENT, DefragmentRequest.newBuilder());
                 session.output().line("Finished defragmenting etcd member[" + endpoint + "]");
             } catch (EtcdException e) {
                 session.console()

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli.ctl.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.v3.V3Method;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.Member;
@@ -48,8 +48,8 @@ final class V3MemberCommands {
     private V3MemberCommands() {}
 
     static void list(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        MemberListResponse answer = session.ask(V3Method.MEMBERS, MemberListRequest.newBuilder());
-        List<Member> members = answer.getMembersList();
+        MemberListResponse response = session.send(V3Method.MEMBERS, MemberListRequest.newBuilder());
+        List<Member> members = response.getMembersList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE, TABLE ->
@@ -57,7 +57,7 @@ final class V3MemberCommands {
                         List.of("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"),
                         members.stream().map(V3MemberCommands::row).toList());
             case FIELDS -> {
-                output.header(answer.getHeader());
+                output.header(response.getHeader());
                 for (Member member : members) {
                     output.field("ID", Long.toUnsignedString(member.getID()));
                     output.textField("Name", member.getName());
@@ -67,7 +67,7 @@ final class V3MemberCommands {
                     output.line("");
                 }
             }
-            case JSON -> output.json(answer);
+            case JSON -> output.json(response);
         }
     }
 
@@ -95,17 +95,17 @@ final class V3MemberCommands {
             throw V3CommandException.arguments(problem.toString());
         }
         String name = words.getFirst();
-        MemberAddResponse answer = session.ask(
+        MemberAddResponse response = session.send(
                 V3Method.MEMBER_ADD,
                 MemberAddRequest.newBuilder()
                         .addAllPeerURLs(peerUrls(session))
                         .setIsLearner(session.arguments().is(V3Flag.LEARNER)));
-        long id = answer.getMember().getID();
+        long id = response.getMember().getID();
         V3Output output = session.output();
-        output.doneWithoutFields(answer, changed(id, "added to", answer.getHeader()));
+        output.doneWithoutFields(response, changed(id, "added to", response.getHeader()));
         if (output.isSimple()) {
             List<String> cluster = new ArrayList<>();
-            for (Member member : answer.getMembersList()) {
+            for (Member member : response.getMembersList()) {
                 String shown = member.getID() == id ? name : member.getName();
                 member.getPeerURLsList().forEach(url -> cluster.add(shown + "=" + url));
             }
@@ -126,24 +126,24 @@ final class V3MemberCommands {
 
     static void remove(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        MemberRemoveResponse answer = session.ask(
+        MemberRemoveResponse response = session.send(
                 V3Method.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(id));
-        session.output().doneWithoutFields(answer, changed(id, "removed from", answer.getHeader()));
+        session.output().doneWithoutFields(response, changed(id, "removed from", response.getHeader()));
     }
 
     static void update(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        MemberUpdateResponse answer = session.ask(
+        MemberUpdateResponse response = session.send(
                 V3Method.MEMBER_UPDATE,
                 MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls(session)));
-        session.output().doneWithoutFields(answer, changed(id, "updated in", answer.getHeader()));
+        session.output().doneWithoutFields(response, changed(id, "updated in", response.getHeader()));
     }
 
     static void promote(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         long id = id(session);
-        MemberPromoteResponse answer = session.ask(
+        MemberPromoteResponse response = session.send(
                 V3Method.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(id));
-        session.output().doneWithoutFields(answer, changed(id, "promoted in", answer.getHeader()));
+        session.output().doneWithoutFields(response, changed(id, "promoted in", response.getHeader()));
     }
 
     private static String changed(long id, String how, ResponseHeader header) {
@@ -177,7 +177,7 @@ final class V3MemberCommands {
         if (!session.arguments().is(V3Flag.CLUSTER)) {
             return session.endpoints();
         }
-        return session.ask(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
+        return session.send(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
                 .flatMap(member -> clientUrls(member.getClientURLsList()).stream())
                 .toList();
     }
@@ -200,7 +200,7 @@ final class V3MemberCommands {
             all.add(health(endpoint, session));
         }
         switch (output.format()) {
-            case SIMPLE -> all.forEach(one -> session.console().err().println(sentence(one)));
+            case SIMPLE -> all.forEach(one -> session.console().err().println(message(one)));
             case TABLE ->
                 output.rows(
                         List.of("endpoint", "health", "took", "error"),
@@ -231,19 +231,19 @@ final class V3MemberCommands {
     private static JsonObject health(String endpoint, V3Session session)
             throws V3CommandException, InterruptedException {
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         String problem = isUnixSocket(endpoint) ? NO_UNIX_SOCKETS : "";
         try {
             if (problem.isEmpty()) {
-                session.askAt(endpoint, V3Method.RANGE, request);
+                session.sendTo(endpoint, V3Method.RANGE, request);
             }
-        } catch (RefusedException e) {
+        } catch (RejectedException e) {
             problem = V3Session.problem(e);
             problem = problem.equals("etcdserver: permission denied") ? "" : problem;
         } catch (EtcdException e) {
             problem = V3Session.problem(e);
         }
-        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        Duration took = Duration.ofNanos(System.nanoTime() - startedAt);
         if (problem.isEmpty()) {
             problem = alarmProblem(endpoint, session);
         }
@@ -259,7 +259,7 @@ final class V3MemberCommands {
             throws V3CommandException, InterruptedException {
         try {
             String names =
-                    session.askAt(endpoint, V3Method.ALARM.asRead(), AlarmRequest.newBuilder()).getAlarmsList().stream()
+                    session.sendTo(endpoint, V3Method.ALARM.asRead(), AlarmRequest.newBuilder()).getAlarmsList().stream()
                             .map(alarm -> alarm.getAlarm().name() + " ")
                             .collect(Collectors.joining());
             return names.isEmpty() ? "" : "Active Alarm(s): " + names;
@@ -268,7 +268,7 @@ final class V3MemberCommands {
         }
     }
 
-    private static String sentence(JsonObject health) {
+    private static String message(JsonObject health) {
         return health.is("health")
                 ? health.text("endpoint")
                         + " is healthy: successfully committed proposal: took = "
@@ -289,7 +289,7 @@ final class V3MemberCommands {
                 continue;
             }
             try {
-                StatusResponse status = session.askAt(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+                StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
                 all.add(new EndpointStatus(endpoint, status));
             } catch (EtcdException e) {
                 statusFailed(endpoint, V3Session.problem(e), session);
@@ -361,15 +361,15 @@ final class V3MemberCommands {
             throw V3CommandException.arguments(V3LeaseCommands.syntax("ParseUint", target));
         }
         for (String endpoint : session.endpoints()) {
-            StatusResponse status = session.askAt(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+            StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
             long leader = status.getLeader();
             if (leader == status.getHeader().getMemberId()) {
-                MoveLeaderResponse answer = session.askAt(
+                MoveLeaderResponse response = session.sendTo(
                         endpoint,
                         V3Method.MOVE_LEADER,
                         MoveLeaderRequest.newBuilder().setTargetID(id));
                 session.output()
-                        .doneWithoutFields(answer, "Leadership transferred from " + shown(leader) + " to " + shown(id));
+                        .doneWithoutFields(response, "Leadership transferred from " + shown(leader) + " to " + shown(id));
                 return;
             }
         }

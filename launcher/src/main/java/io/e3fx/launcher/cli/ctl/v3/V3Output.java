@@ -107,23 +107,23 @@ final class V3Output {
     }
 
     /** Prints a response that only acknowledges success. The simple format prints the given text instead. */
-    void done(Message answer, String sentence) throws V3CommandException {
+    void done(Message response, String messageText) throws V3CommandException {
         switch (format) {
-            case SIMPLE -> line(sentence);
+            case SIMPLE -> line(messageText);
             case FIELDS ->
                 header((ResponseHeader)
-                        answer.getField(answer.getDescriptorForType().findFieldByName("header")));
-            case JSON -> json(answer);
+                        response.getField(response.getDescriptorForType().findFieldByName("header")));
+            case JSON -> json(response);
             case TABLE -> throw unsupported();
         }
     }
 
     /** Prints an acknowledgement for which etcdctl does not support {@code -w fields}. */
-    void doneWithoutFields(Message answer, String sentence) throws V3CommandException {
+    void doneWithoutFields(Message response, String messageText) throws V3CommandException {
         if (format == Format.FIELDS) {
             throw unsupported();
         }
-        done(answer, sentence);
+        done(response, messageText);
     }
 
     V3CommandException unsupported() {

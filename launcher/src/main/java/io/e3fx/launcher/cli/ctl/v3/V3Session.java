@@ -9,7 +9,7 @@ import io.e3fx.launcher.client.Credentials;
 import io.e3fx.launcher.client.Endpoint;
 import io.e3fx.launcher.client.EtcdException;
 import io.e3fx.launcher.client.OutcomeUnknownException;
-import io.e3fx.launcher.client.RefusedException;
+import io.e3fx.launcher.client.RejectedException;
 import io.e3fx.launcher.client.UnavailableException;
 import io.e3fx.launcher.client.tls.TlsFiles;
 import io.e3fx.launcher.client.v3.V3Calls;
@@ -56,15 +56,15 @@ final class V3Session implements AutoCloseable {
     }
 
     /** Calls the first member that responds. */
-    <A extends Message> A ask(V3Method<A> method, Message.Builder request)
+    <A extends Message> A send(V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().ask(method, request.build()).value();
+        return calls().call(method, request.build()).value();
     }
 
     /** Calls one member. */
-    <A extends Message> A askAt(String endpoint, V3Method<A> method, Message.Builder request)
+    <A extends Message> A sendTo(String endpoint, V3Method<A> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return calls().via(parse(endpoint)).ask(method, request.build()).value();
+        return calls().via(parse(endpoint)).call(method, request.build()).value();
     }
 
     <A extends Message> V3Stream<A> open(V3Method<A> method, Message.Builder request)
@@ -85,7 +85,7 @@ final class V3Session implements AutoCloseable {
             client = new V3Client(endpoints().stream().map(this::parse).toList(), options());
             try {
                 client.calls().logIn();
-            } catch (RefusedException e) {
+            } catch (RejectedException e) {
                 throw new V3CommandException(V3CommandException.NO_CONNECTION, problem(e));
             }
         }
@@ -149,7 +149,7 @@ final class V3Session implements AutoCloseable {
     /** Returns etcd's error message, or a description of the failed attempts if no member responded. */
     static String problem(EtcdException e) {
         return switch (e) {
-            case RefusedException refused -> refused.error().message();
+            case RejectedException rejected -> rejected.error().message();
             case UnavailableException unavailable ->
                 unavailable.attempts().stream()
                         .map(V3Session::problem)

@@ -54,7 +54,7 @@ final class V3TxnCommand {
         for (String line : part("failure requests (get, put, del):", in, session)) {
             request.addFailure(operation(line));
         }
-        KeyOutput.of(session).transaction(session.ask(V3Method.TXN, request));
+        KeyOutput.of(session).transaction(session.send(V3Method.TXN, request));
     }
 
     /** Reads lines up to the next blank line. */
@@ -117,7 +117,7 @@ final class V3TxnCommand {
             throw bad("invalid txn request: " + line);
         }
         return switch (words.getFirst()) {
-            case "put" -> RequestOp.newBuilder().setRequestPut(V3KeyCommands.wholePut(arguments));
+            case "put" -> RequestOp.newBuilder().setRequestPut(V3KeyCommands.putWithValue(arguments));
             case "get" -> RequestOp.newBuilder().setRequestRange(V3KeyCommands.get(arguments));
             case "del" -> RequestOp.newBuilder().setRequestDeleteRange(V3KeyCommands.delete(arguments));
             default -> throw bad("invalid txn request: " + line);

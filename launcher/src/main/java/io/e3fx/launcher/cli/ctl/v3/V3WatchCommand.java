@@ -84,7 +84,7 @@ final class V3WatchCommand {
             String reason = response.getCompactRevision() > 0 ? COMPACTED : response.getCancelReason();
             session.console().err().println("watch was canceled (" + reason + ")");
             output.events(response);
-            throw new V3CommandException(V3CommandException.ENDED_BY_MEMBER, "watch is canceled by the server");
+            throw new V3CommandException(V3CommandException.CANCELLED_BY_SERVER, "watch is canceled by the server");
         }
         if (response.getEventsCount() > 0) {
             output.events(response);

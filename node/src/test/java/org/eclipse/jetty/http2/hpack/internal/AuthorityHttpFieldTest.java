@@ -19,7 +19,7 @@ class AuthorityHttpFieldTest {
         "#initially=[127.0.0.1:2379], 127.0.0.1, 2379",
         "#initially=[http://etcd1:2379;http://etcd2:2379], etcd1, 2379"
     })
-    void whatClientsOfEtcdSendIsAHost(String authority, String host, int port) {
+    void extractsHostFromEtcdClientAuthorities(String authority, String host, int port) {
         AuthorityHttpField field = new AuthorityHttpField(authority);
 
         assertThat(field.getHost()).isEqualTo(host);

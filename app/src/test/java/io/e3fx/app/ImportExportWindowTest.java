@@ -1,0 +1,150 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.changes.ChangesTool;
+import io.e3fx.app.changes.Task;
+import io.e3fx.app.exchange.ImportExportTool;
+import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.testkit.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** Import, export, comparison and copying between keyspaces. */
+class ImportExportWindowTest extends KitWindow {
+
+    @Test
+    void importPreviewsChangesAndSkipsKeysModifiedSince() throws Exception {
+        put("/app/a", "1");
+        put("/app/b", "1");
+        put("/app/same", "x");
+        Path file = Files.writeString(home.resolve("app.env"), "a=2\nb='it is 2'\nc=3\nsame=x\n");
+        openPage(ApiVersion.V3);
+        driver.expect("the directory", () -> driver.isInTree("/app"));
+        driver.reveal("/app");
+        driver.expect("it is selected", () -> driver.isInTree("/app/a"));
+        run(ImportExportTool.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.expect("the preview", () -> driver.shows("1 new, 2 changed, 1 identical."));
+        driver.expect("the totals", () -> driver.shows("Create 1 key, update 2 keys"));
+        assertThat(driver.shows("it is 2")).isTrue();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        put("/app/a", "theirs");
+        driver.click("#dialog-action");
+        driver.expect("the others are done", () -> get("/app/c").equals("3"));
+        driver.expect("one conflict", () -> skipped() == 1);
+        assertThat(get("/app/a")).isEqualTo("theirs");
+        assertThat(get("/app/b")).isEqualTo("it is 2");
+
+        run(ChangesTool.UNDO);
+        driver.expect("undone together", () -> get("/app/c").isEmpty());
+        driver.expect("and the value before", () -> get("/app/b").equals("1"));
+        assertThat(get("/app/a")).isEqualTo("theirs");
+    }
+
+    @Test
+    void exportImportedIntoAnotherKeyspaceComparesEqual() throws Exception {
+        put("/app/formula", "=1+1");
+        put("/app/in/text", "two\nlines");
+        openPage(ApiVersion.V3);
+        driver.expect("the directory", () -> driver.isInTree("/app"));
+        driver.reveal("/app");
+        driver.expect("it is selected", () -> driver.isInTree("/app/in"));
+        run(ImportExportTool.EXPORT);
+        driver.expect("the keys", () -> driver.shows("2 keys. Read at revision 3."));
+        choose("#export-format", FileFormat.CSV);
+        Path file = home.resolve("app.csv");
+        driver.expect("the table", () -> driver.isUsable("#dialog-action"));
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#export-place")
+                        .queryTextInputControl()
+                        .setText(file.toString()));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("the file", () -> Files.exists(file));
+
+        openPage(ApiVersion.V2);
+        run(ImportExportTool.IMPORT);
+        driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
+        driver.type(file.toString());
+        driver.tabTo("#differences-directory");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("/copy");
+        driver.press(KeyCode.ENTER);
+        driver.expect("all are new", () -> driver.shows("2 new."));
+        driver.click("#dialog-action");
+        driver.expect("the end of the import", () -> driver.showsToast("Created 2 keys."));
+        assertThat(cluster.http("GET", "/v2/keys/copy/formula", "")).contains("\"=1+1\"");
+
+        cluster.http("PUT", "/v2/keys/copy/alone", "value=1");
+        run(ImportExportTool.COMPARE);
+        driver.expect("the dialog", () -> driver.isUsable("#compare-directory"));
+        driver.robot().interact(() -> {
+            driver.robot().lookup("#compare-directory").queryTextInputControl().setText("/app");
+            driver.robot()
+                    .lookup("#differences-directory")
+                    .queryTextInputControl()
+                    .setText("/copy");
+        });
+        driver.click("#dialog-action");
+        driver.expect("only one differs", () -> driver.shows("1 only here, 2 identical."));
+        assertThat(driver.shows("No changes")).isTrue();
+        assertThat(top("#differences-directory"))
+                .as("one row of fields leaves the height to the differences")
+                .isEqualTo(top("#compare-directory"));
+        driver.click("#differences-all");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        assertThat(cluster.http("GET", "/v2/keys/copy/alone", "")).contains("\"errorCode\":100");
+        assertThat(cluster.http("GET", "/v2/keys/copy/formula", "")).contains("\"=1+1\"");
+    }
+
+    @Test
+    void copiesKeysToAnotherOpenCluster() throws Exception {
+        put("/app/a", "1");
+        TestCluster other = kit.cluster();
+        driver.robot().interact(() -> wiring.window().openRemote(Endpoint.parseList(other.url())));
+        driver.requireLive(ApiVersion.V2);
+        openPage(ApiVersion.V3);
+        driver.expect("the directory", () -> driver.isInTree("/app"));
+        driver.reveal("/app");
+        driver.expect("it is selected", () -> driver.isInTree("/app/a"));
+        run(AppCommand.COPY_TO_CLUSTER);
+        driver.expect("the plan there", () -> driver.showsPartly("Copy 1 key"));
+        driver.click("#dialog-action");
+        assertThat(other.http("GET", "/v2/keys/app/a", "")).contains("\"value\":\"1\"");
+    }
+
+    /** The number of keys that the last task skipped; 0 while it runs. */
+    private int skipped() {
+        Task task = driver.workspace().cluster().tasks().tasks().getFirst();
+        return task.state() instanceof Task.State.Finished(TaskReport report, var _)
+                ? report.failures().size()
+                : 0;
+    }
+
+    private double top(String query) {
+        return FxExtension.onFx(
+                () -> driver.robot().lookup(query).query().localToScene(0, 0).getY());
+    }
+
+    private <T> void choose(String query, T item) {
+        driver.robot()
+                .interact(() -> driver.robot().lookup(query).<T>queryComboBox().setValue(item));
+    }
+
+    private void run(AppCommand command) {
+        driver.robot().interact(() -> driver.workspace().run(command));
+    }
+}

@@ -1,0 +1,83 @@
+package io.e3fx.keyspace.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import io.e3fx.testkit.TestKit;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class FileImportPlannerTest {
+
+    private static final OperationLimits LIMITS = new OperationLimits(new Subtree.Bounds(100, 1000), 1, 4, 10);
+
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+
+    @ParameterizedTest
+    @EnumSource
+    void mapsFilesToKeysAndFoldersToDirectories(ApiVersion api) throws Exception {
+        keys.use(api);
+        Files.createDirectory(folder.resolve("d"));
+        Files.writeString(folder.resolve("d/inside"), "\u00e9");
+        Files.writeString(folder.resolve("a.json"), "{}");
+        keys.put("/t/a.json", "old");
+        Plan plan = plan("d", "a.json");
+        assertThat(plan.items())
+                .extracting(item -> item.target() + " " + item.place())
+                .containsExactlyInAnyOrder("/t/d FREE", "/t/d/inside FREE", "/t/a.json TAKEN");
+        assertThat(plan.unreadable().files()).isEmpty();
+    }
+
+    @Test
+    void skipsAndListsBinaryOrOversizedFiles() throws Exception {
+        Files.write(folder.resolve("bytes"), new byte[] {(byte) 0xff});
+        Files.writeString(folder.resolve("ten"), "0123456789");
+        Files.writeString(folder.resolve("eleven"), "0123456789x");
+        Plan plan = plan("bytes", "ten", "eleven", "missing");
+        assertThat(plan.items()).extracting(PlanItem::target).containsExactly(Key.of("/t/ten"));
+        assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
+    }
+
+    @Test
+    void metadataInAFolderIsSkippedAndNamed() throws Exception {
+        Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
+        Files.writeString(folder.resolve("d/.DS_Store"), "");
+        Plan plan = plan("d");
+        assertThat(plan.items()).extracting(PlanItem::target).containsExactly(Key.of("/t/d"));
+        assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
+    }
+
+    @Test
+    void stopsAtFileLimit() throws Exception {
+        Files.createDirectory(folder.resolve("d"));
+        for (int i = 0; i < 4; i++) {
+            Files.writeString(folder.resolve("d/" + i), "");
+        }
+        assertThatThrownBy(() -> plan("d")).isInstanceOf(TooLargeException.class);
+    }
+
+    private Plan plan(String... names) throws Exception {
+        List<Path> files = List.of(names).stream().map(folder::resolve).toList();
+        FileImportPlanner planImport = new FileImportPlanner(files, LIMITS);
+        Transfer transfer = Transfer.into(Transfer.Kind.COPY, planImport.names(), Key.of("/t"), '/');
+        return new Planner(keys, LIMITS, kit.clock()).plan(transfer, planImport.read(transfer, _ -> {}));
+    }
+}

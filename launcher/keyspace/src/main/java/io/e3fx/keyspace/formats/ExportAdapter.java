@@ -1,0 +1,162 @@
+package io.e3fx.keyspace.formats;
+
+import io.e3fx.keyspace.formats.FileContents.Naming;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.launcher.client.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Adapts keys to an export format: records data that the format cannot represent, replaces invalid names, and sorts the
+ * entries. Streams the keys twice. Single use.
+ */
+public final class ExportAdapter {
+
+    private static final List<Loss> LOST_KEYS = List.of(Loss.BYTES, Loss.RENAMED, Loss.NAME_TAKEN, Loss.OWN_VALUE);
+
+    private final FileFormat format;
+    private final char separator;
+    private final String filler;
+    private final Pattern separated;
+    private final Losses.Collector losses;
+
+    /** The directories of the last entry in a nested file, each with the position of its first entry. */
+    private final List<Level> levels = new ArrayList<>();
+
+    /** Keys with a leading separator form the directory "", the only one whose keys may not be contiguous. */
+    private OptionalInt firstWithLeadingSeparator = OptionalInt.empty();
+
+    private int count;
+
+    private record Level(String name, int position) {}
+
+    private ExportAdapter(FileFormat format, char separator, Losses losses) {
+        this.format = format;
+        this.separator = separator;
+        this.filler = String.valueOf(UniqueNames.filler(format, separator));
+        this.separated = Pattern.compile(Pattern.quote(String.valueOf(separator)));
+        this.losses = new Losses.Collector(losses);
+    }
+
+    /** Adapts the keys to a format. Losses are reported under the original names. The caller closes the result. */
+    public static Export fit(ExportSource source, FileFormat format, char separator) {
+        Spool entries = new Spool();
+        try {
+            ExportAdapter fitting = new ExportAdapter(format, separator, source.losses());
+            fitting.fit(source, entries);
+            return new Export(format, separator, entries, fitting.count, fitting.losses.losses());
+        } catch (RuntimeException e) {
+            entries.close();
+            throw e;
+        }
+    }
+
+    /** Uses the most readable format that neither skips nor renames a key. The caller closes the result. */
+    public static Export fitEveryKey(ExportSource source, char separator) {
+        for (FileFormat format : List.of(FileFormat.NESTED_JSON, FileFormat.CSV)) {
+            Export export = fit(source, format, separator);
+            if (LOST_KEYS.stream().allMatch(loss -> export.losses().count(loss) == 0)) {
+                return export;
+            }
+            export.close();
+        }
+        return fit(source, FileFormat.ETCDCTL, separator);
+    }
+
+    private void fit(ExportSource source, Spool entries) {
+        Naming naming = format == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
+        try (UniqueNames names = new UniqueNames(format, separator)) {
+            source.forEach(naming, entry -> claim(entry, names), key -> losses.add(Loss.OWN_VALUE, key.toString()));
+            names.resolve();
+            source.forEach(naming, entry -> add(entry, names, entries), _ -> {});
+        }
+    }
+
+    private void claim(FileEntry entry, UniqueNames names) {
+        if (!isPossible(entry)) {
+            losses.add(Loss.BYTES, entry.name().toString());
+        } else if (entry.name().isText()) {
+            String name = name(entry);
+            names.claim(name, name.equals(entry.name().text()));
+        }
+    }
+
+    private void add(FileEntry entry, UniqueNames names, Spool entries) {
+        if (!isPossible(entry)) {
+            return;
+        }
+        Bytes name = entry.name();
+        if (name.isText()) {
+            int underscores = names.nextSuffixLength();
+            if (underscores > UniqueNames.MAX_SUFFIX_LENGTH) {
+                losses.add(Loss.NAME_TAKEN, name.toString());
+                return;
+            }
+            name = Bytes.of(name(entry) + filler.repeat(underscores));
+        }
+        if (!name.equals(entry.name())) {
+            losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
+        }
+        if (entry.ttl().isPresent() && !format.supportsTtl()) {
+            losses.add(Loss.TIME, entry.name().toString());
+        }
+        entries.add(order(name.text()), count++, entry.withName(name));
+    }
+
+    private boolean isPossible(FileEntry entry) {
+        boolean isValuePossible = format.supportsBinary()
+                || (entry.value().isText()
+                        && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0));
+        boolean isNameText = entry.name().isText() && entry.name().indexOf('\0', 0) < 0;
+        boolean isDeep = format.isTree()
+                && entry.name().text().chars().filter(c -> c == separator).count() >= Formats.MAX_DEPTH - 1;
+        return isValuePossible && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;
+    }
+
+    private String name(FileEntry entry) {
+        String name = entry.name().text();
+        return switch (format) {
+            case ENV -> EnvFile.variable(name);
+            case FOLDER -> {
+                String path = separated
+                        .splitAsStream(name)
+                        .map(part -> UserFiles.fileName(part).replace(String.valueOf(separator), filler))
+                        .collect(Collectors.joining(String.valueOf(separator)));
+                yield path.isEmpty() ? filler : path;
+            }
+            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL -> name;
+        };
+    }
+
+    private Bytes order(String name) {
+        return switch (format) {
+            case NESTED_JSON, YAML -> nestedOrder(name);
+            case PROPERTIES -> Bytes.of(name.getBytes(StandardCharsets.UTF_16BE));
+            case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER -> Bytes.EMPTY;
+        };
+    }
+
+    /** Returns a sort key that groups a directory's entries at the position of its first entry. */
+    private Bytes nestedOrder(String name) {
+        String[] names = separated.split(name, -1);
+        ByteBuffer order = ByteBuffer.allocate(Integer.BYTES * names.length);
+        for (int depth = 0; depth < names.length - 1; depth++) {
+            if (depth == levels.size() || !levels.get(depth).name().equals(names[depth])) {
+                levels.subList(depth, levels.size()).clear();
+                levels.add(new Level(names[depth], depth == 0 && names[0].isEmpty() ? leadingPosition() : count));
+            }
+            order.putInt(levels.get(depth).position());
+        }
+        return Bytes.of(order.putInt(count).array());
+    }
+
+    private int leadingPosition() {
+        firstWithLeadingSeparator = OptionalInt.of(firstWithLeadingSeparator.orElse(count));
+        return firstWithLeadingSeparator.getAsInt();
+    }
+}

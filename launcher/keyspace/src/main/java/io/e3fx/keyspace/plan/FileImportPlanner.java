@@ -1,0 +1,113 @@
+package io.e3fx.keyspace.plan;
+
+import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.launcher.client.Bytes;
+import io.e3fx.launcher.client.Key;
+import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.launcher.client.Subtree;
+import io.e3fx.launcher.client.TooLargeException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+
+/** Reads local files and folders as the wanted entries of an import. Not thread-safe. */
+public final class FileImportPlanner {
+
+    /** Folders nested more deeply are unlikely to be meant for import, and are skipped. */
+    private static final int MAX_DEPTH = 16;
+
+    private final Map<Key, Path> files = new LinkedHashMap<>();
+
+    private final OperationLimits limits;
+
+    private final List<String> omitted = new ArrayList<>();
+    private int count;
+    private long bytes;
+
+    /** Ignores dropped files beyond the limit on the number of files. */
+    public FileImportPlanner(List<Path> dropped, OperationLimits limits) {
+        this.limits = limits;
+        for (Path file : dropped) {
+            Path name = file.getFileName();
+            if (name != null && files.size() < limits.maxFiles()) {
+                files.put(Key.ROOT.child(name.toString()), file);
+            }
+        }
+    }
+
+    /** Returns the key name of each file, with a leading slash. */
+    public List<Key> names() {
+        return List.copyOf(files.keySet());
+    }
+
+    /** Reads the sources of the transfer. Blocks. */
+    public WantedEntries read(Transfer transfer, IntConsumer progress) throws TooLargeException, InterruptedException {
+        omitted.clear();
+        count = 0;
+        bytes = 0;
+        List<Subtree> sources = new ArrayList<>();
+        for (Transfer.Route route : transfer.routes()) {
+            List<KeyNode> nodes = new ArrayList<>();
+            Path file = files.get(route.source());
+            if (file != null) {
+                add(file, route.source(), 0, nodes);
+            }
+            progress.accept(count);
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
+                throw new TooLargeException(count);
+            }
+            sources.add(new Subtree(nodes));
+        }
+        return new WantedEntries(sources, omitted);
+    }
+
+    private void add(Path file, Key key, int depth, List<KeyNode> nodes) {
+        if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
+            return;
+        }
+        count++;
+        if (depth > 0 && UserFiles.isMetadata(file.getFileName().toString())) {
+            omitted.add(key.bytes().text().substring(1));
+            return;
+        }
+        if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+            switch (LocalFiles.read(file, limits.maxFileBytes())) {
+                case LocalFiles.Content.Text(String text) -> {
+                    nodes.add(node(key, Optional.of(Bytes.of(text))));
+                    bytes += text.getBytes(StandardCharsets.UTF_8).length;
+                }
+                case LocalFiles.Content.TooLarge _, LocalFiles.Content.NotText _, LocalFiles.Content.Unreadable _ ->
+                    omitted.add(key.bytes().text().substring(1));
+            }
+            return;
+        }
+        if (depth >= MAX_DEPTH) {
+            omitted.add(key.bytes().text().substring(1));
+            return;
+        }
+        nodes.add(KeyNode.directory(key));
+        try (Stream<Path> inside = Files.list(file)) {
+            for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
+                add(child, key.child(child.getFileName().toString()), depth + 1, nodes);
+            }
+        } catch (IOException _) {
+            omitted.add(key.bytes().text().substring(1));
+        }
+    }
+
+    private static KeyNode node(Key key, Optional<Bytes> value) {
+        return new KeyNode(key, value, value.isEmpty(), Optional.empty(), Optional.empty(), List.of(), 0, 0);
+    }
+}

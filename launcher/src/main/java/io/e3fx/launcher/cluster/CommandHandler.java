@@ -1,0 +1,191 @@
+package io.e3fx.launcher.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Executes commands on a cluster that this process owns. Thread-safe. */
+final class CommandHandler implements ClusterCommand.Receiver {
+
+    /** The response to a {@code down} command. */
+    static final String ALL_STOPPED = "all members are stopped; the data is kept";
+
+    /** Enough for a cold JVM to start and replay its log on a slow, busy machine. It usually takes seconds. */
+    private static final Duration READY_DEADLINE = Duration.ofMinutes(2);
+
+    private final LocalCluster cluster;
+    private final CountDownLatch down = new CountDownLatch(1);
+    private final Map<String, Thread> delayedStarts = new ConcurrentHashMap<>();
+
+    CommandHandler(LocalCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Releases all waiting threads. */
+    void close() {
+        down.countDown();
+    }
+
+    /** Waits until a {@code down} command has completed or this handler is closed. */
+    void awaitDown() throws InterruptedException {
+        down.await();
+    }
+
+    /** Waits until the cluster is down or this handler is closed. Returns false if the timeout expires first. */
+    boolean awaitDown(Duration timeout) throws InterruptedException {
+        return down.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public String executeCommand(ClusterCommand command) throws ClusterException, InterruptedException {
+        return switch (command) {
+            case ClusterCommand.Start(var names) -> start(names);
+            case ClusterCommand.StartAfter(var member, var delay) -> {
+                startAfter(member, delay);
+                yield member + " starts in " + TimeSpan.format(delay);
+            }
+            case ClusterCommand.Stop(var member) -> {
+                cluster.member(member).stop(MembersShutdown.DEADLINE);
+                yield member + " is stopped";
+            }
+            case ClusterCommand.Kill(var member) -> {
+                cluster.member(member).kill();
+                yield member + " was killed";
+            }
+            case ClusterCommand.Pause(var member) -> {
+                cluster.member(member).pause();
+                yield member + " is paused";
+            }
+            case ClusterCommand.Resume(var member) -> {
+                cluster.member(member).resume();
+                yield member + " was resumed";
+            }
+            case ClusterCommand.Lead(var member) -> lead(cluster.layout().member(member));
+            case ClusterCommand.Isolate(var member, var duration) -> {
+                admin(member).isolate(duration);
+                cluster.emit(new ClusterEvent.Isolated(member, duration));
+                yield member + " is isolated for " + TimeSpan.format(duration);
+            }
+            case ClusterCommand.Slow(var member, var by, var duration) -> {
+                admin(member).slow(by, duration);
+                cluster.emit(new ClusterEvent.Slowed(member, by, duration));
+                yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(duration);
+            }
+            case ClusterCommand.Heal(var member) -> member.isPresent() ? heal(member.get()) : healAll();
+            case ClusterCommand.Add(var name) -> {
+                String member = cluster.changes().add(name);
+                yield member + " is ready at " + cluster.layout().member(member).endpoint();
+            }
+            case ClusterCommand.Remove(var member) -> {
+                cluster.changes().remove(member);
+                yield member + " was removed and its data deleted";
+            }
+            case ClusterCommand.Wipe(var member) -> {
+                cluster.changes().wipe(member);
+                yield member + " was wiped and has rejoined as a new member";
+            }
+            case ClusterCommand.Down() -> {
+                cluster.endWithOwner();
+                cluster.stop();
+                down.countDown();
+                yield ALL_STOPPED;
+            }
+        };
+    }
+
+    static String lead(MemberLayout member) throws ClusterException, InterruptedException {
+        MemberAdmin.of(member).lead();
+        return member.name() + " is the leader";
+    }
+
+    private String heal(String member) throws ClusterException, InterruptedException {
+        admin(member).heal();
+        cluster.emit(new ClusterEvent.Healed(member));
+        return member + " is healed";
+    }
+
+    private String healAll() throws ClusterException, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (NodeProcess process : cluster.all()) {
+            if (process.isRunning()) {
+                try {
+                    var _ = heal(process.member().name());
+                } catch (ClusterException e) {
+                    problems.add(e.getMessage());
+                }
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new ClusterException(String.join("; ", problems));
+        }
+        return "all members are healed";
+    }
+
+    private MemberAdmin admin(String member) throws ClusterException {
+        NodeProcess process = cluster.member(member);
+        process.requireAwake();
+        return MemberAdmin.of(process.member());
+    }
+
+    private void startAfter(String name, Duration delay) {
+        NodeProcess process = cluster.member(name);
+        Thread timer = Thread.ofVirtual().name("delayed-start").unstarted(() -> {
+            try {
+                if (!awaitDown(delay) && delayedStarts.remove(name, Thread.currentThread())) {
+                    process.start();
+                }
+            } catch (ClusterException | InterruptedException _) {
+                // The cluster was closed.
+            }
+        });
+        delayedStarts.put(name, timer);
+        timer.start();
+    }
+
+    /** Starts members. Those with a pending membership change come last, because completing it requires a quorum. */
+    private String start(List<String> names) throws ClusterException, InterruptedException {
+        List<String> unfinished = new ArrayList<>();
+        List<NodeProcess> started = new ArrayList<>();
+        for (String name : names) {
+            NodeProcess process = cluster.member(name);
+            delayedStarts.remove(name);
+            if (cluster.changes().isUnfinished(name)) {
+                unfinished.add(name);
+            } else {
+                process.start();
+                started.add(process);
+            }
+        }
+        cluster.awaitStart(started, READY_DEADLINE, READY_DEADLINE);
+        for (String name : unfinished) {
+            cluster.changes().finish(name);
+        }
+        List<String> outcomes = new ArrayList<>();
+        for (String name : names) {
+            outcomes.add(outcome(name));
+        }
+        return String.join(", ", outcomes)
+                + (cluster.quorum().hasMajority() ? "" : "; " + cluster.quorum().message());
+    }
+
+    /** Describes the result of a start. Without a quorum no member can become ready, so that is not a failure. */
+    private String outcome(String name) throws ClusterException {
+        if (!cluster.record().has(name)) {
+            return name + " is no longer a member";
+        }
+        NodeProcess process = cluster.member(name);
+        if (process.isStarting() && !cluster.quorum().hasMajority()) {
+            return name + " is running";
+        }
+        Optional<String> problem = process.notReadyReason();
+        if (problem.isPresent()) {
+            throw new ClusterException(problem.get());
+        }
+        return name + " is ready at " + process.member().endpoint();
+    }
+}

@@ -1,0 +1,111 @@
+package io.e3fx.node.api.http;
+
+import java.util.Optional;
+import org.eclipse.jetty.io.EofException;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.IteratingCallback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A streaming response. Sends the headers immediately, then each piece from its source as a separate chunk. Holds no
+ * thread while waiting, and ends if the client disconnects. Thread-safe.
+ */
+public final class StreamingResponse {
+    private final ServerExchange exchange;
+    private final SerialExecutor threads;
+    private final Sender sender = new Sender();
+    private volatile @Nullable Source source;
+    private volatile boolean started;
+
+    /** Supplies the pieces of the response. */
+    public interface Source {
+        /** Returns the next piece, or empty to wait for {@link StreamingResponse#wakeUp}. Never called concurrently. */
+        Optional<ServerExchange.Piece> next();
+
+        /** Called when the response is complete or the client has disconnected. */
+        void close();
+    }
+
+    StreamingResponse(ServerExchange exchange, SerialExecutor threads) {
+        this.exchange = exchange;
+        this.threads = threads;
+    }
+
+    /** Sends the headers and starts streaming. */
+    public void begin(ContentType contentType, Source pieces) {
+        source = pieces;
+        Request request = exchange.request();
+        exchange.headers().add(contentType.field());
+        request.addIdleTimeoutListener(_ -> false);
+        request.addFailureListener(sender::abort);
+        UnreadBody.drain(request, exchange.response(), () -> {
+            started = true;
+            sender.iterate();
+        });
+    }
+
+    /** Schedules a poll of the source. May be called on any thread, even before the response has started. */
+    public void wakeUp() {
+        threads.execute(sender::iterate);
+    }
+
+    private final class Sender extends IteratingCallback {
+        private boolean headersSent;
+        private boolean detectsDisconnect;
+        private boolean finished;
+
+        @Override
+        protected Action process() {
+            Source pieces = source;
+            if (!started || pieces == null) {
+                return Action.IDLE; // woken early; begin() will iterate again
+            }
+            if (finished) {
+                return Action.SUCCEEDED;
+            }
+            if (!headersSent) {
+                headersSent = true;
+                exchange.response().write(false, BufferUtil.EMPTY_BUFFER, this);
+                return Action.SCHEDULED;
+            }
+            if (!detectsDisconnect) {
+                detectsDisconnect = true; // after the headers, or a half-closed client gets an error
+                detectDisconnect();
+            }
+            Optional<ServerExchange.Piece> next = pieces.next();
+            if (next.isEmpty()) {
+                return Action.IDLE;
+            }
+            finished = next.get().isLast();
+            exchange.response().write(finished, next.get().bytes(), this);
+            return Action.SCHEDULED;
+        }
+
+        private void detectDisconnect() {
+            DisconnectNotice.of(exchange.request())
+                    .ifPresent(endPoint ->
+                            endPoint.onDisconnect(() -> abort(new EofException("the client disconnected"))));
+        }
+
+        @Override
+        protected void onCompleteSuccess() {
+            cleanUp();
+            exchange.callback().succeeded();
+        }
+
+        @Override
+        protected void onCompleteFailure(Throwable cause) {
+            cleanUp();
+            exchange.callback().failed(cause);
+        }
+
+        private void cleanUp() {
+            Source left = source;
+            if (left != null) {
+                left.close();
+            }
+            DisconnectNotice.of(exchange.request()).ifPresent(DisconnectNotice::stopDetecting);
+        }
+    }
+}

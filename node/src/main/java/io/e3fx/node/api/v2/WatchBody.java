@@ -1,0 +1,50 @@
+package io.e3fx.node.api.v2;
+
+import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.api.http.StreamingResponse;
+import io.e3fx.node.v2.V2Event;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** The body of a watch response: one JSON line per event. */
+interface WatchBody extends StreamingResponse.Source {
+    /** The events of a watch, until it ends. */
+    record Events(V2Watcher watcher) implements WatchBody {
+        @Override
+        public Optional<ServerExchange.Piece> next() {
+            return switch (watcher.next()) {
+                case V2Watcher.Next.Event(V2Event event) -> Optional.of(line(event));
+                case V2Watcher.Next.Nothing() -> Optional.empty();
+                case V2Watcher.Next.Ended() -> Optional.of(new ServerExchange.Piece(ByteBuffer.allocate(0), true));
+            };
+        }
+
+        @Override
+        public void close() {
+            watcher.close();
+        }
+    }
+
+    /** Sends one event, then stays open and idle indefinitely. */
+    record OnlyEvent(Iterator<V2Event> event) implements WatchBody {
+        OnlyEvent(V2Event event) {
+            this(List.of(event).iterator());
+        }
+
+        @Override
+        public Optional<ServerExchange.Piece> next() {
+            return event.hasNext() ? Optional.of(line(event.next())) : Optional.empty();
+        }
+
+        @Override
+        public void close() {
+            // No watcher was registered.
+        }
+    }
+
+    private static ServerExchange.Piece line(V2Event event) {
+        return new ServerExchange.Piece(KeyJson.event(event).toBuffer(), false);
+    }
+}

@@ -1,0 +1,249 @@
+package io.e3fx.node.raft.members;
+
+import io.e3fx.node.cluster.ClusterId;
+import io.e3fx.node.cluster.ClusterMember;
+import io.e3fx.node.cluster.DataId;
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.Membership;
+import io.e3fx.node.machine.DataFormat;
+import io.e3fx.node.raft.peer.PeerMessages.Handshake;
+import io.e3fx.node.raft.peer.PeerMessages.Verdict;
+import io.e3fx.node.raft.peer.PeerMessages.View;
+import io.e3fx.node.raft.settings.RaftSettings;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs periodic handshakes with all peers. A response confirms that the peer is reachable and has the expected
+ * identity, and reports how it sees this member. Thread-safe and non-blocking.
+ */
+final class Handshakes {
+    private final RaftSettings.Self self;
+    private final ClusterId clusterId;
+    private final Caller caller;
+    private final MembershipLimits.HandshakeIntervals pace;
+    private final LongSupplier nanoTime;
+    private final Map<MemberId, Contact> contacts = new ConcurrentHashMap<>();
+    private final long startNanos;
+
+    /** The end of the period of more frequent handshakes, during which a caller awaits responses from all peers. */
+    private volatile long fastUntilNanos;
+
+    /** Calls another member. */
+    interface Caller {
+        /** Completes with the peer's response, or fails on timeout. */
+        CompletableFuture<View> sendHandshake(MemberId to, Handshake handshake);
+    }
+
+    Handshakes(
+            RaftSettings.Self self,
+            ClusterId clusterId,
+            Caller caller,
+            MembershipLimits.HandshakeIntervals pace,
+            LongSupplier nanoTime) {
+        this.self = self;
+        this.clusterId = clusterId;
+        this.caller = caller;
+        this.pace = pace;
+        this.nanoTime = nanoTime;
+        this.startNanos = nanoTime.getAsLong();
+        this.fastUntilNanos = startNanos;
+    }
+
+    /** Calls all members that are due, and forgets those that were removed. */
+    void tick(Membership membership) {
+        Set<MemberId> others = membership.members().stream()
+                .map(ClusterMember::id)
+                .filter(id -> !id.equals(self.member()))
+                .collect(Collectors.toSet());
+        contacts.keySet().retainAll(others);
+        others.forEach(other -> {
+            Contact contact = contacts.computeIfAbsent(other, id -> new Contact());
+            if (contact.isDue(nanoTime.getAsLong(), interval(contact))) {
+                call(other, contact);
+            }
+        });
+    }
+
+    private Duration interval(Contact contact) {
+        long now = nanoTime.getAsLong();
+        boolean isNew = now - startNanos < pace.fastPeriod().toNanos() && !contact.hasAccepted();
+        return isNew || now - fastUntilNanos < 0 ? pace.fast() : pace.usual();
+    }
+
+    private void call(MemberId other, Contact contact) {
+        Handshake handshake = new Handshake(clusterId, self.member(), self.data(), other);
+        var _ = sendHandshake(other, handshake).whenComplete((view, failure) -> {
+            boolean isExpectedMember = failure == null && view.member().equals(other);
+            contact.onResponse(isExpectedMember ? view : null, nanoTime.getAsLong());
+        });
+    }
+
+    /** Calls a peer. A failure to start the call counts as a missing response, since the next attempt may succeed. */
+    private CompletableFuture<View> sendHandshake(MemberId other, Handshake handshake) {
+        try {
+            return caller.sendHandshake(other, handshake);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Temporarily shortens the handshake interval. */
+    void speedUp() {
+        fastUntilNanos = nanoTime.getAsLong() + pace.fastPeriod().toNanos();
+    }
+
+    /**
+     * Schedules an immediate handshake with every peer.
+     *
+     * @return a future that completes when a new handshake with each peer has succeeded or failed, which takes at most
+     *     two calls
+     */
+    CompletableFuture<Void> refresh() {
+        return CompletableFuture.allOf(
+                contacts.values().stream().map(Contact::refresh).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /**
+     * Records an incoming handshake. The peer is called back on the next tick only if it was unreachable or has not
+     * accepted this member; otherwise the two would call each other on every tick.
+     *
+     * @return whether the peer was unreachable
+     */
+    boolean receivedFrom(MemberId other) {
+        Contact contact = contacts.get(other);
+        if (contact == null) {
+            return false;
+        }
+        boolean isNew = contact.view().isEmpty();
+        if (isNew || !contact.hasAccepted()) {
+            contact.makeDue();
+        }
+        return isNew;
+    }
+
+    /** Returns the responses of the peers whose last handshake succeeded. */
+    List<View> views() {
+        return contacts.values().stream()
+                .flatMap(contact -> contact.view().stream())
+                .toList();
+    }
+
+    /**
+     * Returns the newest data format supported by this member and all given members; empty until each has reported its
+     * own.
+     */
+    Optional<DataFormat> newestOf(Collection<MemberId> members) {
+        int minimum = DataFormat.NEWEST.number();
+        for (MemberId member : members) {
+            Optional<View> view = Optional.ofNullable(contacts.get(member)).flatMap(Contact::view);
+            if (!member.equals(self.member()) && view.isEmpty()) {
+                return Optional.empty();
+            }
+            minimum = Math.min(minimum, view.map(View::newest).orElse(minimum));
+        }
+        return Optional.of(DataFormat.of(minimum));
+    }
+
+    /** Returns a peer's data directory ID, if its last handshake succeeded. */
+    Optional<DataId> dataOf(MemberId other) {
+        return Optional.ofNullable(contacts.get(other)).flatMap(Contact::view).map(View::data);
+    }
+
+    /** Whether a peer has responded to every handshake for at least {@code duration}. */
+    boolean isConnectedFor(MemberId other, Duration duration) {
+        Contact contact = contacts.get(other);
+        return contact != null && contact.isConnectedFor(nanoTime.getAsLong(), duration);
+    }
+
+    /** Whether, since this process started, the peer has responded to a handshake with WELCOME or UNKNOWN. */
+    boolean isAcceptedBy(MemberId other) {
+        Contact contact = contacts.get(other);
+        return contact != null && contact.hasAccepted();
+    }
+
+    /** Whether a peer has accepted this member and last reported that it is not the leader. */
+    boolean isFollower(MemberId other) {
+        return isAcceptedBy(other)
+                && Optional.ofNullable(contacts.get(other))
+                        .flatMap(Contact::view)
+                        .filter(view -> !view.votes().leads())
+                        .isPresent();
+    }
+
+    /** The state of the calls to one member. Thread-safe. */
+    private static final class Contact {
+        private boolean isCalling;
+        private boolean isDue = true;
+        private long calledNanos;
+        private @Nullable View view;
+        private long connectedSinceNanos;
+        private boolean hasAccepted;
+
+        /** Completes when the next call finishes, not counting a call already in flight. */
+        private CompletableFuture<Void> next = new CompletableFuture<>();
+
+        private CompletableFuture<Void> current = new CompletableFuture<>();
+
+        /**
+         * Returns true, and marks a call as in flight, if one is due. The result must then be passed to {@link
+         * #onResponse}.
+         */
+        synchronized boolean isDue(long now, Duration interval) {
+            if (isCalling || (!isDue && now - calledNanos < interval.toNanos())) {
+                return false;
+            }
+            isCalling = true;
+            isDue = false;
+            calledNanos = now;
+            current = next;
+            next = new CompletableFuture<>();
+            return true;
+        }
+
+        synchronized CompletableFuture<Void> refresh() {
+            isDue = true;
+            return next;
+        }
+
+        synchronized void makeDue() {
+            isDue = true;
+        }
+
+        void onResponse(@Nullable View response, long now) {
+            note(response, now).complete(null);
+        }
+
+        private synchronized CompletableFuture<Void> note(@Nullable View response, long now) {
+            isCalling = false;
+            if (view == null && response != null) {
+                connectedSinceNanos = now;
+            }
+            view = response;
+            hasAccepted |=
+                    response != null && (response.verdict() == Verdict.WELCOME || response.verdict() == Verdict.UNKNOWN);
+            return current;
+        }
+
+        synchronized Optional<View> view() {
+            return Optional.ofNullable(view);
+        }
+
+        synchronized boolean isConnectedFor(long now, Duration duration) {
+            return view != null && now - connectedSinceNanos >= duration.toNanos();
+        }
+
+        synchronized boolean hasAccepted() {
+            return hasAccepted;
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.e3fx.node.raft.peer;
+
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Decides when a follower needs a separate message with the commit index. Under write load the next append carries the
+ * index soon enough, which halves the number of messages. Not thread-safe.
+ */
+final class CommitNotifications {
+    private long sent = RaftLog.INVALID_LOG_INDEX;
+    private long due = RaftLog.INVALID_LOG_INDEX;
+    private long seen = RaftLog.INVALID_LOG_INDEX;
+
+    /** Records that this commit index was sent to the follower. */
+    void markSent(long committed) {
+        sent = Math.max(sent, committed);
+    }
+
+    /** Makes this index due immediately, because a request on the follower is waiting for it. */
+    void makeDue(long committed) {
+        due = Math.max(due, committed);
+    }
+
+    /**
+     * Samples the commit index; the previous sample becomes due.
+     *
+     * @return whether the index has advanced, in which case it must be sampled again
+     */
+    boolean sample(long committed) {
+        boolean hasMoved = seen < committed;
+        makeDue(seen);
+        seen = committed;
+        return hasMoved;
+    }
+
+    /**
+     * Whether a message must be sent.
+     *
+     * @param known the commit index that the follower has reported
+     */
+    boolean isDue(long known) {
+        return Math.max(sent, known) < due;
+    }
+}

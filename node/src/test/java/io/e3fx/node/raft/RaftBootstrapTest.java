@@ -1,0 +1,109 @@
+package io.e3fx.node.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.node.cluster.DataId;
+import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.node.machine.ClusterInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests cluster bootstrap, before any data directory is registered. */
+@Timeout(90)
+class RaftBootstrapTest {
+    private static final long NO_SNAPSHOTS = 1_000_000;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void bootstrapsWithTwoOfThreeMembers() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            List<MemberId> ids = cluster.ids();
+            cluster.start(ids.get(0));
+            cluster.start(ids.get(1));
+            cluster.set(ids.get(0), "/a", "1");
+            cluster.start(ids.get(2));
+            cluster.set(ids.get(2), "/b", "2");
+            cluster.awaitSameState();
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    /** The election timeout is longer than this test may take. */
+    @Test
+    void simultaneousStartSkipsElectionTimeout() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            cluster.election = Duration.ofMinutes(2);
+            List<MemberId> ids = cluster.ids();
+            cluster.startAll();
+            cluster.set(ids.get(0), "/a", "1");
+            cluster.awaitSameState();
+            cluster.stopAll();
+
+            cluster.startAll();
+            cluster.set(ids.get(1), "/b", "2");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void singleMemberSkipsElectionTimeout() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+            cluster.election = Duration.ofMinutes(2);
+            cluster.startAll();
+            cluster.set(cluster.ids().getFirst(), "/a", "1");
+        }
+    }
+
+    @Test
+    void initialMemberCannotVoteAgainAfterDataLoss() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId forgetful = cluster.follower();
+            MemberId leader = cluster.leader();
+            cluster.stop(forgetful);
+            delete(folder.resolve(forgetful.text()));
+            assertThat(cluster.member(leader).applied().state().membership().member(forgetful))
+                    .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
+            // The responses that the member would get on its first start, which would make its bootstrap fail.
+            List<ClusterInfo> responses = new StartupRequests(Optional.empty())
+                    .fetchClusterInfo(List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
+            assertThat(responses.getFirst().seenDataIds()).containsEntry(forgetful, data(forgetful));
+
+            // Simulate a first start on which no peer was reachable.
+            cluster.data.put(forgetful, new DataId(4711));
+            cluster.start(forgetful);
+            RaftCluster.await("it ends", () -> !cluster.failures.isEmpty());
+            assertThat(cluster.failures.getFirst())
+                    .startsWith("member " + forgetful + " has already been bootstrapped");
+            assertThat(cluster.member(forgetful).leadership().raftTerm()).isZero();
+
+            cluster.failures.clear();
+            cluster.stop(forgetful);
+            cluster.set(leader, "/a", "1");
+        }
+    }
+
+    private static DataId data(MemberId id) {
+        return new DataId(id.value());
+    }
+
+    private static void delete(Path path) throws IOException {
+        try (Stream<Path> all = Files.walk(path)) {
+            for (Path one : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(one);
+            }
+        }
+    }
+}

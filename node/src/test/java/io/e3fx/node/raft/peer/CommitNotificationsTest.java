@@ -1,0 +1,35 @@
+package io.e3fx.node.raft.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class CommitNotificationsTest {
+    private final CommitNotifications notifications = new CommitNotifications();
+
+    @Test
+    void unsentIndexIsDueAtSecondSample() {
+        assertThat(notifications.sample(7)).isTrue();
+        assertThat(notifications.isDue(6)).isFalse();
+        assertThat(notifications.sample(7)).isFalse();
+        assertThat(notifications.isDue(6)).isTrue();
+        notifications.markSent(7);
+        assertThat(notifications.isDue(6)).isFalse();
+    }
+
+    @Test
+    void needsNoSeparateMessageUnderWriteLoad() {
+        for (long index = 1; index < 10; index++) {
+            assertThat(notifications.sample(index)).isTrue();
+            notifications.markSent(index - 1);
+            assertThat(notifications.isDue(0)).isFalse();
+        }
+    }
+
+    @Test
+    void awaitedIndexIsDueUnlessFollowerHasIt() {
+        notifications.makeDue(3);
+        assertThat(notifications.isDue(2)).isTrue();
+        assertThat(notifications.isDue(3)).isFalse();
+    }
+}

@@ -92,7 +92,7 @@
                 <argument>-classpath</argument><classpath/>
                 <argument>${project.basedir}/src/build/java/KubernetesDescriptors.java</argument>
                 <argument>${project.build.directory}/generator-input/client-java-proto-${kubernetes-proto.version}.jar</argument>
-                <argument>${project.build.outputDirectory}/io/e3fx/app/kubernetes/descriptors.pb</argument>
+                <argument>${project.build.outputDirectory}/io/e3fx/app/format/kubernetes/descriptors.pb</argument>
               </arguments>
             </configuration>
           </execution>

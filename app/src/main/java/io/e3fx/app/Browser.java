@@ -1,7 +1,7 @@
 package io.e3fx.app;
 
-import io.e3fx.app.shell.Settings;
-import io.e3fx.app.shell.SettingsFile;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.SettingsFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

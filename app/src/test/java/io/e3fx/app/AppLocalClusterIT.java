@@ -1,17 +1,17 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.cluster.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.shell.Settings;
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.e3fx.testkit.PackageTable;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -15,86 +16,81 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
-import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.connect.ClusterClients;
-import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.client.EtcdException;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 
 @AnalyzeClasses(packages = "io.e3fx.app", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-    /** The allowed dependencies of each package. The root and shell packages may use all others. */
-    private static final String USES = """
-            fx:
-            kubernetes:
-            formats: kubernetes
-            files: formats
-            text: fx kubernetes
-            ssh:
-            session: kubernetes ssh
-            terminal: session ssh
-            compare: formats fx kubernetes text
-            value: formats fx kubernetes text
-            keys: formats fx session
-            editor: compare formats fx session terminal text value
-            connect: files formats fx session ssh
-            page: editor formats fx keys session terminal value
-            tabs: editor fx keys page session
-            members: fx page session
-            health: formats fx keys members page session
-            timeline: fx members page session
-            snapshot: fx members page session
-            experiments: fx page
-            local: experiments fx members page session snapshot text value
-            leases: fx keys page session
-            accounts: fx page session
-            storage: fx keys members page session
-            changes: compare editor formats fx keys page session terminal text value
-            events: changes compare formats fx keys page session
-            requests: changes fx page session terminal
-            operations: changes editor files formats fx keys page session terminal
-            search: changes formats fx keys operations page session text
-            history: changes compare formats fx keys operations page session value
-            exchange: changes compare files formats fx keys operations page session
-            """;
-
     @ArchTest
-    static final ArchRule packagesUseOnlyWhatTheTableAllows = table();
-
-    private static ArchRule table() {
-        LayeredArchitecture rule = layeredArchitecture()
-                .consideringOnlyDependenciesInLayers()
-                .layer("root")
-                .definedBy("io.e3fx.app")
-                .layer("shell")
-                .definedBy("io.e3fx.app.shell")
-                .whereLayer("root")
-                .mayNotBeAccessedByAnyLayer()
-                .whereLayer("shell")
-                .mayOnlyBeAccessedByLayers("root");
-        for (String line : USES.lines().toList()) {
-            String name = line.substring(0, line.indexOf(':'));
-            rule = rule.layer(name).definedBy("io.e3fx.app." + name);
-        }
-        for (String line : USES.lines().toList()) {
-            int colon = line.indexOf(':');
-            LayeredArchitecture.LayerDependencySpecification layer = rule.whereLayer(line.substring(0, colon));
-            String used = line.substring(colon + 1).strip();
-            rule = used.isEmpty() ? layer.mayNotAccessAnyLayer() : layer.mayOnlyAccessLayers(used.split(" "));
-        }
-        return rule;
-    }
+    static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.app", """
+            .: keys.editor keys.events keys.search keys.tree local page session.. shell shell.settings \
+                shell.workspace ui ui.value
+            cluster.auth: page session.. ui
+            cluster.health: cluster.maintenance cluster.members format keys.tree page session.. ui
+            cluster.leases: keys.tree page session.. ui
+            cluster.maintenance: cluster.members page session.. ui
+            cluster.members: page session.. ui
+            cluster.timeline: cluster.members page session.. ui
+            cluster.usage: keys.tree page session.. ui
+            connect: session.. ssh ui
+            connect.snapshot: page session.. ui
+            console: copyas page session.. ui
+            copyas: session.. ssh v2
+            format: format.kubernetes
+            format.kubernetes:
+            keys.browser: keys.tree ui
+            keys.drafts: session.. ui.diff
+            keys.editor: format keys.drafts session.. ui ui.diff ui.value v2
+            keys.events: keys.tree keys.undo page session.. ui ui.diff
+            keys.history: format keys.browser keys.operations keys.tree page session.. ui ui.diff ui.value
+            keys.importexport: format keys.operations keys.tree keys.undo page session.. ui ui.diff
+            keys.operations: copyas keys.browser keys.editor keys.tree keys.undo page session.. ui v2
+            keys.search: format keys.operations keys.tree page session.. ui ui.text
+            keys.tabs: keys.editor keys.tree page ui
+            keys.tree: format session.. ui
+            keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff ui.text
+            local: cluster.members connect.snapshot local.experiments page ui
+            local.experiments: page ui
+            local.logs: cluster.members local page session.. ui ui.text ui.value
+            page: copyas format keys.editor keys.tree session.. ui ui.value
+            session: format.kubernetes session.connection session.history session.maintenance session.members \
+                session.requests ssh
+            session.check: session.connection session.members ssh
+            session.connection: session.v2 ssh
+            session.history:
+            session.maintenance: session.members
+            session.members: session.connection
+            session.requests:
+            session.v2:
+            shell: cluster.health cluster.members connect connect.snapshot copyas keys.editor keys.search keys.tree \
+                local page session.. shell.settings shell.workspace ssh ui v2
+            shell.settings: connect keys.browser keys.tabs session.. ui
+            shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
+                cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
+                keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
+                local.experiments local.logs page session.. shell.settings ssh ui ui.value
+            ssh:
+            ui:
+            ui.diff: format format.kubernetes ui ui.text
+            ui.text: format.kubernetes ui
+            ui.value: format format.kubernetes ui ui.text
+            v2:
+            """);
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.e3fx.app.(*)..").should().beFreeOfCycles();
+            slices().matching("io.e3fx.app.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule onlySessionDependsOnApiSpecificClients = noClasses()
@@ -115,7 +111,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule formatsArePure = noClasses()
             .that()
-            .resideInAnyPackage("..formats..", "..kubernetes..")
+            .resideInAnyPackage("..format..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("javafx..");
@@ -133,33 +129,33 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .belongToAnyOf(named(
-                        "keys.KeyTree",
-                        "text.Rows",
-                        "keys.TreeRow",
-                        "keys.TreeEntry",
-                        "keys.TreeLines",
-                        "editor.EditState",
-                        "editor.EditTransitions",
-                        "compare.ValueLines",
-                        "compare.Merge",
-                        "compare.Difference",
+                        "keys.tree.KeyTree",
+                        "ui.text.Rows",
+                        "keys.tree.TreeRow",
+                        "keys.tree.TreeEntry",
+                        "keys.tree.TreeLines",
+                        "keys.editor.EditState",
+                        "keys.editor.EditTransitions",
+                        "ui.diff.ValueLines",
+                        "ui.diff.Merge",
+                        "ui.diff.Difference",
                         "local.StartProgress",
-                        "shell.Settings",
-                        "events.EventRing",
-                        "timeline.History",
-                        "timeline.Track",
-                        "timeline.GapDetector",
-                        "timeline.ProbeSchedule",
-                        "events.SeenEvent",
-                        "accounts.AccountForm",
-                        "accounts.AccountSelection",
+                        "shell.settings.Settings",
+                        "keys.events.EventRing",
+                        "cluster.timeline.History",
+                        "cluster.timeline.Track",
+                        "cluster.timeline.GapDetector",
+                        "cluster.timeline.ProbeSchedule",
+                        "keys.events.SeenEvent",
+                        "cluster.auth.AccountForm",
+                        "cluster.auth.AccountSelection",
                         "local.NewCluster",
-                        "local.LogEnd",
-                        "health.Observations",
-                        "health.HealthHistory",
-                        "health.KeyComparison",
-                        "members.MemberLink",
-                        "members.MemberCommand"))
+                        "local.logs.LogEnd",
+                        "cluster.health.Observations",
+                        "cluster.health.HealthHistory",
+                        "cluster.health.KeyComparison",
+                        "cluster.members.MemberLink",
+                        "cluster.members.MemberCommand"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("javafx..")
@@ -189,11 +185,11 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(Session.class, ClusterClient.class);
 
-    /** Exceptions: the connect and shell packages let the user select an API, and terminal formats commands for it. */
+    /** Exceptions: the connect and shell packages let the user select an API, and copyas formats commands for it. */
     @ArchTest
     static final ArchRule featuresCheckTraitsInsteadOfTheApi = noClasses()
             .that()
-            .resideOutsideOfPackages("..session..", "..connect..", "..shell..", "..terminal..")
+            .resideOutsideOfPackages("..session..", "..connect", "..shell..", "..copyas..")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(ApiVersion.class)
@@ -203,7 +199,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule oneClassOpensConnections = noClasses()
             .that()
-            .doNotHaveFullyQualifiedName("io.e3fx.app.session.Clients")
+            .doNotHaveFullyQualifiedName("io.e3fx.app.session.connection.Clients")
             .should()
             .callConstructorWhere(target(owner(assignableTo(ClusterClient.class))))
             .orShould()
@@ -213,15 +209,15 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyLocalStartsProcesses = noClasses()
             .that()
-            .resideOutsideOfPackage("..local..")
+            .resideOutsideOfPackage("..local")
             .should()
             .dependOnClassesThat()
             .areAssignableTo(LocalCluster.class);
 
     @ArchTest
-    static final ArchRule onlyFxHandsWorkToTheFxThread = noClasses()
+    static final ArchRule onlyUiHandsWorkToTheFxThread = noClasses()
             .that()
-            .resideOutsideOfPackage("..fx..")
+            .resideOutsideOfPackage("..ui")
             .should()
             .callMethod(Platform.class, "runLater", Runnable.class);
 
@@ -249,7 +245,7 @@ class ArchitectureTest {
         rule.check(app);
         rule.check(new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackagesOf(ClusterClient.class));
+                .importPackagesOf(EtcdException.class));
     }
 
     @ArchTest

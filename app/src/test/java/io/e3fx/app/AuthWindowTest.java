@@ -2,13 +2,13 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.accounts.AccountsTool;
-import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.cluster.auth.AccountsTool;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Credentials;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.node.v3.V3Permission;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.client.tls.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

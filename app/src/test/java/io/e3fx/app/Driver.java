@@ -1,14 +1,14 @@
 package io.e3fx.app;
 
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.shell.Workspace;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

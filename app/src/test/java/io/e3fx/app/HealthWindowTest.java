@@ -2,17 +2,17 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.session.ConnectionCheck;
-import io.e3fx.app.session.ConnectionFinding;
-import io.e3fx.app.session.WriteCaution;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.value.ValuePane;
-import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Lease;
+import io.e3fx.app.ui.value.ValuePane;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.lease.Lease;
 import io.e3fx.testkit.Hold;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.e3fx.app;
 
 import atlantafx.base.controls.Notification;
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
 import java.util.concurrent.Callable;

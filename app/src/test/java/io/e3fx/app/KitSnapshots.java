@@ -1,8 +1,8 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;

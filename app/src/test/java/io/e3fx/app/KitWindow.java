@@ -1,13 +1,13 @@
 package io.e3fx.app;
 
-import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.shell.Settings;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.exchange.ImportExportTool;
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.LineFlow;
-import io.e3fx.launcher.client.Key;
+import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.LineFlow;
+import io.e3fx.client.Key;
 import io.e3fx.testkit.SentRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;

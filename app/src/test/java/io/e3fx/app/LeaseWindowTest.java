@@ -2,15 +2,15 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.changes.ChangesTool;
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.leases.LeasesTool;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.cluster.leases.LeasesTool;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.search.Hit;
-import io.e3fx.app.search.SearchTool;
-import io.e3fx.app.session.WriteCaution;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Lease;
+import io.e3fx.app.keys.search.Hit;
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.lease.Lease;
 import java.time.Duration;
 import java.util.List;
 import javafx.scene.control.Labeled;

@@ -2,13 +2,13 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.changes.ChangesTool;
-import io.e3fx.app.events.EventsTool;
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.operations.WriteForm;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.keys.events.EventsTool;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.keys.operations.WriteForm;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.testkit.MemberFlags;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.e3fx.app;
 
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

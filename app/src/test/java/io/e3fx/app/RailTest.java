@@ -3,12 +3,12 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.e3fx.app.accounts.AccountsTool;
-import io.e3fx.app.changes.ChangesTool;
-import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.cluster.auth.AccountsTool;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;

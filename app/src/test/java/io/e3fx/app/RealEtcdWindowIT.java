@@ -2,16 +2,16 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.members.MaintenanceTool;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.shell.Settings;
-import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.e3fx.app;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.app.session.SnapshotSession;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotInfo;

@@ -2,13 +2,13 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
-import io.e3fx.app.session.ObservedCluster;
-import io.e3fx.app.timeline.TimelineChart;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.cluster.ClusterCommand;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.cluster.timeline.TimelineChart;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

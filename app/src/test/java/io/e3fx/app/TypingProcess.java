@@ -1,11 +1,11 @@
 package io.e3fx.app;
 
-import io.e3fx.app.editor.EditState;
-import io.e3fx.app.shell.Settings;
-import io.e3fx.app.shell.Workspace;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Key;
+import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.Key;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

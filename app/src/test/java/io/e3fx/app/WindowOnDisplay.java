@@ -2,10 +2,10 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.FxExtension;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.shell.Settings;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

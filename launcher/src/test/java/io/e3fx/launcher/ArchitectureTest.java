@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.e3fx.testkit.PackageTable;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -16,72 +17,61 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 
 /** Enforces the dependency rules between this module's packages. */
-@AnalyzeClasses(packages = "io.e3fx.launcher", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = {"io.e3fx.launcher", "io.e3fx.client"}, importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule packagesUseOnlyWhatTheTableAllows = layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .layer("client")
-            .definedBy("io.e3fx.launcher.client..")
-            .layer("cluster")
-            .definedBy("io.e3fx.launcher.cluster..")
-            .layer("bench")
-            .definedBy("io.e3fx.launcher.bench..")
-            .layer("experiment")
-            .definedBy("io.e3fx.launcher.experiment..")
-            .layer("usage")
-            .definedBy("io.e3fx.launcher.usage..")
-            .layer("cli")
-            .definedBy("io.e3fx.launcher.cli..")
-            .whereLayer("client")
-            .mayNotAccessAnyLayer()
-            .whereLayer("cluster")
-            .mayOnlyAccessLayers("client")
-            .whereLayer("bench")
-            .mayOnlyAccessLayers("client")
-            .whereLayer("experiment")
-            .mayOnlyAccessLayers("cluster", "client")
-            .whereLayer("usage")
-            .mayOnlyAccessLayers("client")
-            .whereLayer("cli")
-            .mayOnlyAccessLayers("cluster", "client", "bench", "experiment", "usage");
+    static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.launcher", """
+            bench:
+            cli: bench cli.cluster cli.command cli.completion cli.diagnostics cli.etcdctl cli.etcdctl.v2 \
+                cli.etcdctl.v3 cli.members cli.terminal cluster..
+            cli.cluster: cli.command cli.eject cli.terminal cluster..
+            cli.command: cli.terminal cluster..
+            cli.completion: cli.eject
+            cli.diagnostics: bench cli.command cli.terminal cluster.. experiment usage
+            cli.eject: cluster..
+            cli.etcdctl:
+            cli.etcdctl.v2: cli.etcdctl cli.etcdctl.v2.session cli.terminal
+            cli.etcdctl.v2.session: cli.etcdctl cli.terminal
+            cli.etcdctl.v3: cli.etcdctl cli.terminal
+            cli.members: cli.command cli.terminal cluster..
+            cli.terminal:
+            cluster: cluster.files cluster.logs cluster.owner cluster.ports cluster.process cluster.spec
+            cluster.doctor: cluster cluster.ports cluster.process cluster.spec
+            cluster.files: cluster.ports cluster.process cluster.spec
+            cluster.logs: cluster.spec
+            cluster.owner: cluster.files cluster.spec
+            cluster.ports: cluster.spec
+            cluster.process: cluster.spec
+            cluster.spec:
+            experiment: cluster..
+            usage:
+            """);
 
     @ArchTest
-    static final ArchRule clientsDependOnlyOnSharedCode = layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .layer("common")
-            .definedBy("io.e3fx.launcher.client")
-            .layer("http")
-            .definedBy("io.e3fx.launcher.client.http")
-            .layer("tls")
-            .definedBy("io.e3fx.launcher.client.tls")
-            .layer("v2")
-            .definedBy("io.e3fx.launcher.client.v2")
-            .layer("v3")
-            .definedBy("io.e3fx.launcher.client.v3")
-            .layer("admin")
-            .definedBy("io.e3fx.launcher.client.admin")
-            .layer("connect")
-            .definedBy("io.e3fx.launcher.client.connect")
-            .whereLayer("connect")
-            .mayOnlyAccessLayers("common", "v2", "v3")
-            .whereLayer("common")
-            .mayNotAccessAnyLayer()
-            .whereLayer("tls")
-            .mayOnlyAccessLayers("common")
-            .whereLayer("http")
-            .mayOnlyAccessLayers("common")
-            .whereLayer("v2")
-            .mayOnlyAccessLayers("common", "http")
-            .whereLayer("v3")
-            .mayOnlyAccessLayers("common", "http")
-            .whereLayer("admin")
-            .mayOnlyAccessLayers("common", "http");
+    static final ArchRule clientPackagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.client", """
+            .: transport
+            admin: . http transport
+            auth: .
+            cluster: . auth kv maintenance transport
+            connect: . cluster transport v2 v3
+            http: . transport
+            kv: .
+            lease: .
+            maintenance: . transport
+            tls: transport
+            transport:
+            v2: . auth cluster http kv transport
+            v3: . auth cluster http kv lease maintenance transport v3.rpc
+            v3.rpc: . auth http kv transport
+            """);
+
+    @ArchTest
+    static final ArchRule clientDoesNotDependOnTheLauncher = noClasses().that().resideInAPackage("io.e3fx.client..").should().dependOnClassesThat().resideInAPackage("io.e3fx.launcher..");
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.e3fx.launcher.(*)..").should().beFreeOfCycles();
+            slices().matching("io.e3fx.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule nothingDependsOnNodeOrApp = noClasses()
@@ -100,7 +90,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyClientUsesHttp = noClasses()
             .that()
-            .resideOutsideOfPackage("io.e3fx.launcher.client..")
+            .resideOutsideOfPackage("io.e3fx.client..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("java.net.http..");
@@ -108,10 +98,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ctlNeedsOnlyTheClientAndAConsole = noClasses()
             .that()
-            .resideInAPackage("io.e3fx.launcher.cli.ctl..")
+            .resideInAPackage("io.e3fx.launcher.cli.etcdctl..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.e3fx.launcher.cli", "io.e3fx.launcher.cluster..");
+            .resideInAnyPackage("io.e3fx.launcher.cli", "io.e3fx.launcher.cli.command", "io.e3fx.launcher.cli.cluster", "io.e3fx.launcher.cli.members", "io.e3fx.launcher.cli.diagnostics", "io.e3fx.launcher.cluster..");
 
     @ArchTest
     static final ArchRule onlyTheConsoleTouchesTheStandardStreams = ArchRuleDefinition.classes()

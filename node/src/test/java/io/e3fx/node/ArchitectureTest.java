@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.e3fx.testkit.PackageTable;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -87,6 +88,17 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule httpKnowsNoApi = onlyUses("api.http", "machine", "cluster", "stats", "tls");
+
+    @ArchTest
+    static final ArchRule httpPackagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.node.api.http", """
+            .: connection
+            auth: .
+            connection:
+            gateway: . connection grpc rpc
+            grpc: . connection rpc
+            rpc: . connection
+            server: . connection gateway grpc rpc
+            """);
 
     @ArchTest
     static final ArchRule v2ApiUsesItsValuesOnly = onlyUses("api.v2", "api.http", "machine", "v2", "cluster", "stats");

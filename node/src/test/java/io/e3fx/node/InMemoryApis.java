@@ -4,7 +4,7 @@ import io.e3fx.node.api.admin.AdminEndpoint;
 import io.e3fx.node.api.admin.AdminGuard;
 import io.e3fx.node.api.admin.AdminToken;
 import io.e3fx.node.api.http.Api;
-import io.e3fx.node.api.http.Rpcs;
+import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.metrics.MetricsApi;
 import io.e3fx.node.api.v2.V2Api;

@@ -1,9 +1,9 @@
 package io.e3fx.node;
 
 import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.ApiServer;
-import io.e3fx.node.api.http.ApiSettings;
-import io.e3fx.node.api.http.Bcrypt;
+import io.e3fx.node.api.http.server.ApiServer;
+import io.e3fx.node.api.http.server.ApiSettings;
+import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.v2.V2Api;

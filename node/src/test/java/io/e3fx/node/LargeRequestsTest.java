@@ -9,7 +9,7 @@ import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.PutResponse;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import io.e3fx.node.api.http.GrpcClient;
+import io.e3fx.node.api.http.grpc.GrpcClient;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
-import io.e3fx.node.api.http.GrpcClient;
+import io.e3fx.node.api.http.grpc.GrpcClient;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3AuthChange;

@@ -1,13 +1,13 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.GrpcChannel;
-import io.e3fx.launcher.client.HttpChannel;
-import io.e3fx.launcher.client.NotSentException;
-import io.e3fx.launcher.client.http.BodyStream;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.GrpcChannel;
+import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.http.BodyStream;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.InMemoryCall;
-import io.e3fx.node.api.http.InMemoryServer;
+import io.e3fx.node.api.http.grpc.InMemoryCall;
+import io.e3fx.node.api.http.server.InMemoryServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse.BodySubscriber;

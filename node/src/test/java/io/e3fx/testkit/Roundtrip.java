@@ -1,10 +1,10 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.FailureText;
-import io.e3fx.launcher.client.HttpChannel;
-import io.e3fx.launcher.client.NoResponseException;
-import io.e3fx.launcher.client.NotSentException;
-import io.e3fx.node.api.http.InMemoryServer;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.NoResponseException;
+import io.e3fx.client.transport.NotSentException;
+import io.e3fx.node.api.http.server.InMemoryServer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;

@@ -1,15 +1,15 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.connect.ClusterClients;
-import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;

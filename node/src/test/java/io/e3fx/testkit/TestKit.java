@@ -1,10 +1,10 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Environment;
-import io.e3fx.launcher.client.GrpcChannel;
-import io.e3fx.launcher.client.HttpChannel;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.GrpcChannel;
+import io.e3fx.client.transport.HttpChannel;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.node.InMemoryApis;
 import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.ApiSettings;
-import io.e3fx.node.api.http.InMemoryServer;
+import io.e3fx.node.api.http.server.ApiSettings;
+import io.e3fx.node.api.http.server.InMemoryServer;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.v2.V2Api;

@@ -1,6 +1,6 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.client.transport.Scheduler;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.e3fx.testkit;
 
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Event;
-import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 
 /** Writes that a test expects to succeed. */
 public final class Writes {

@@ -1,15 +1,15 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.session.AddressMap;
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshTunnels;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.Key;
+import io.e3fx.client.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

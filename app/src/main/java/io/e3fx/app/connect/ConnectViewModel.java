@@ -1,16 +1,16 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.session.CheckResult;
-import io.e3fx.app.session.CheckStep;
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.session.ConnectionCheck;
-import io.e3fx.app.session.ConnectionFinding;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.session.check.CheckResult;
+import io.e3fx.app.session.check.CheckStep;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.app.ssh.SshTunnels;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Environment;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Credentials;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import java.util.Optional;
 
 /**

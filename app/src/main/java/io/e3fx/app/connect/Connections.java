@@ -1,7 +1,7 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.session.WriteCaution;
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.client.ApiVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

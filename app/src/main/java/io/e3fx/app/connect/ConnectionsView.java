@@ -2,8 +2,8 @@ package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.ConnectionFinding;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.ssh.SshFailure;
-import io.e3fx.launcher.client.EtcdException;
+import io.e3fx.client.EtcdException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;

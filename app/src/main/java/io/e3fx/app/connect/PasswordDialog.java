@@ -1,8 +1,8 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Consumer;

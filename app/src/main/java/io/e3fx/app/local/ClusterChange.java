@@ -1,6 +1,6 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.util.Optional;
 
 /** A blocking operation on a local cluster. */

@@ -1,11 +1,11 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.cluster.ClusterException;
-import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.ProcessState;
-import io.e3fx.launcher.cluster.Quorum;
-import io.e3fx.launcher.cluster.ClusterRejection;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.Quorum;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import java.util.Optional;
 
 /** Describes local cluster failures in the user's language. Immutable. */

@@ -1,13 +1,13 @@
 package io.e3fx.app.local;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Banner;
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.Subscriptions;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

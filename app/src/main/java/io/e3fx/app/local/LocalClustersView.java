@@ -1,8 +1,8 @@
 package io.e3fx.app.local;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.members.InjectedFault;
-import io.e3fx.launcher.client.admin.MemberFault;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.client.admin.MemberFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.PageHost;
 import java.util.function.BooleanSupplier;
 import javafx.util.Subscription;

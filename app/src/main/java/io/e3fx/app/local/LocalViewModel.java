@@ -1,19 +1,19 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.ClusterName;
-import io.e3fx.app.experiments.ExperimentsViewModel;
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.fx.FxBatch;
-import io.e3fx.app.members.InjectedFault;
-import io.e3fx.app.members.MemberActions;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.app.local.experiments.ExperimentsViewModel;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.ClusterSpec;
-import io.e3fx.launcher.cluster.LogTail;
-import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.ClusterCommand;
-import io.e3fx.launcher.cluster.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.logs.LogTail;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -283,7 +283,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /** The log of a member; empty if there is no such member. Blocks, so do not call it on the FX thread. */
-    Optional<LogTail> log(String member) {
+    public Optional<LogTail> log(String member) {
         return control.log(member);
     }
 

@@ -1,7 +1,7 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import javafx.scene.Node;
 import javafx.stage.Window;

@@ -1,8 +1,8 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.cluster.MemberMemory;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.util.Optional;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;

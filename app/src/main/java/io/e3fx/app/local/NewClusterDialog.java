@@ -1,17 +1,17 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.ClusterName;
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.fx.Banner;
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.PathField;
-import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.fx.Texts;
-import io.e3fx.app.snapshot.LaterWritesBanner;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.connect.snapshot.LaterWritesBanner;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.ClusterSpec;
-import io.e3fx.launcher.cluster.SavedCluster;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.snapshot.LaterWrites;
 import java.nio.file.Path;
 import java.util.List;

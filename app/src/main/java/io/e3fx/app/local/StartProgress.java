@@ -1,6 +1,6 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

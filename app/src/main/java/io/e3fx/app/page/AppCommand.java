@@ -1,6 +1,6 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.fx.Shortcuts;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 

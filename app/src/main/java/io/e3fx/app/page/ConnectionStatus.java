@@ -1,12 +1,12 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.keys.Freshness;
-import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.launcher.client.ClusterIdentity.Rollback;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.RolledBackException;
+import io.e3fx.app.keys.tree.Freshness;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.ClusterIdentity.Rollback;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RolledBackException;
 import java.time.Instant;
 import java.util.Optional;
 

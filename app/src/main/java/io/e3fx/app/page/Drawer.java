@@ -1,7 +1,7 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.LinkedHashMap;

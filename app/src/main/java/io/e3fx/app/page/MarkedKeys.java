@@ -1,6 +1,6 @@
 package io.e3fx.app.page;
 
-import io.e3fx.launcher.client.Key;
+import io.e3fx.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

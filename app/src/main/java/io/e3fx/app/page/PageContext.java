@@ -1,13 +1,13 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.editor.Drafts;
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.fx.Texts;
-import io.e3fx.app.session.FailureMessages;
-import io.e3fx.app.value.ValueChoices;
-import io.e3fx.app.value.ValueContext;
-import io.e3fx.launcher.client.Environment;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.app.ui.value.ValueContext;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.Scheduler;
 
 /**
  * The services that every page needs. Immutable.

@@ -1,6 +1,6 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import java.util.List;
 import java.util.Optional;
 import javafx.stage.Window;

@@ -1,10 +1,10 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.fx.Latest;
-import io.e3fx.app.keys.KeyTreeViewModel;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.WritableKeys;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.client.Key;
+import io.e3fx.client.auth.WritableKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

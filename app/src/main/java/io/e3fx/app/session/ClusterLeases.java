@@ -1,12 +1,13 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.FanOut;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Lease;
-import io.e3fx.launcher.client.LeaseAccess;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.app.session.connection.Polling;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.Key;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

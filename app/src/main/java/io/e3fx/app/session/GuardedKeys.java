@@ -1,16 +1,16 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.kubernetes.KubernetesObject;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Listing;
-import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.Revisions;
-import io.e3fx.launcher.client.Scan;
-import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.KeyCount;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.kv.KeyCount;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,22 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.ConnectionWriteRule;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.session.history.PastKeys;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.MemberReads;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.session.members.WriteProbe;
+import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.session.requests.RawRequests;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.util.Optional;

@@ -1,12 +1,20 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.ClientLimits;
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.RequestListener;
-import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.app.session.connection.Clients;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Polling;
+import io.e3fx.app.session.connection.TlsProbe;
+import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.RequestListener;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.usage.Space;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** One connection to a cluster: requests, the watch loop and member polling. Does not depend on JavaFX. */
+/** An open cluster or snapshot, as features see it. Neither this package nor its subpackages use JavaFX. */
 @NullMarked
 package io.e3fx.app.session;
 

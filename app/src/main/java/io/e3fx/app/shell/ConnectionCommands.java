@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.connect.ConnectDialog;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
@@ -10,8 +11,8 @@ import io.e3fx.app.connect.PasswordDialog;
 import io.e3fx.app.connect.SshPromptDialog;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
-import io.e3fx.app.session.ApiSearch;
-import io.e3fx.app.session.ConnectionSettings;
+import io.e3fx.app.session.check.ApiSearch;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.keyspace.formats.InvalidFileException;

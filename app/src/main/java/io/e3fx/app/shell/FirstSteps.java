@@ -1,13 +1,13 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.terminal.RequestText;
+import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.v2.KeyRequests;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.Theme;
+import io.e3fx.app.shell.workspace.MenuItems;
+import io.e3fx.app.shell.workspace.Tools;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.AppCommand.Place;
 import io.e3fx.app.page.CommandTable;

@@ -1,7 +1,7 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.fx.Nodes;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.icons.Icon;

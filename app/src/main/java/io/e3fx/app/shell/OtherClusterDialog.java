@@ -1,7 +1,8 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.fx.RequestDialog;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Consumer;

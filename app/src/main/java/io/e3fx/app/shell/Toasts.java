@@ -2,9 +2,9 @@ package io.e3fx.app.shell;
 
 import atlantafx.base.controls.Notification;
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.fx.Ticker;
+import io.e3fx.app.ui.Ticker;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.client.Scheduler;
+import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;

@@ -1,4 +1,4 @@
-/** The main window: menu, page layout, status bar, theme and saved settings. */
+/** The main window: menus, cluster tabs, the welcome page and the status line. */
 @NullMarked
 package io.e3fx.app.shell;
 

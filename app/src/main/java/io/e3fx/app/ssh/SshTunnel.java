@@ -1,7 +1,7 @@
 package io.e3fx.app.ssh;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Tunnel;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Tunnel;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

@@ -1,13 +1,13 @@
 package io.e3fx.app.v2;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Guard;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v2.DirectoryWrite;
 
 /** The v2 requests for operations on keys, to be shown by the app as commands. Stateless. */
 public final class KeyRequests {

@@ -1,10 +1,10 @@
 package io.e3fx.app.v2;
 
-import io.e3fx.launcher.client.Guard;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
-import io.e3fx.launcher.client.v2.DirectoryWrite;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.v2.DirectoryWrite;
 
 /** Builds the directory writes of forms. */
 public final class V2Writes {

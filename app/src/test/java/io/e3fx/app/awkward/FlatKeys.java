@@ -1,8 +1,8 @@
 package io.e3fx.app.awkward;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.node.v3.KeyValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.app.session.WriteCaution;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.Key;
+import io.e3fx.client.tls.TlsFiles;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -3,12 +3,12 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.WriteCaution;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.formats.UserFiles;
-import io.e3fx.launcher.client.tls.TlsFiles;
+import io.e3fx.client.tls.TlsFiles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

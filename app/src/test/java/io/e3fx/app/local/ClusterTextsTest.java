@@ -2,8 +2,8 @@ package io.e3fx.app.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.cluster.ClusterRejection;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

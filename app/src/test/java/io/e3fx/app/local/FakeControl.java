@@ -1,13 +1,13 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.members.InjectedFault;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.ClusterEvent;
-import io.e3fx.launcher.cluster.ClusterSpec;
-import io.e3fx.launcher.cluster.LogTail;
-import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.ClusterCommand;
-import io.e3fx.launcher.cluster.ProcessState;
+import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.logs.LogTail;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

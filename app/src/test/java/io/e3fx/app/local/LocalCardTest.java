@@ -2,12 +2,12 @@ package io.e3fx.app.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.Background;
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.Texts;
-import io.e3fx.app.shell.Settings;
-import io.e3fx.app.shell.Theme;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.Theme;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;

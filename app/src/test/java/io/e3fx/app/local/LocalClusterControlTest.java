@@ -2,8 +2,8 @@ package io.e3fx.app.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.fx.Texts;
-import io.e3fx.launcher.cluster.ClusterSpec;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

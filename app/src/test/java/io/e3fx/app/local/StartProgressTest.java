@@ -3,8 +3,8 @@ package io.e3fx.app.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.StartProgress.State;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.ClusterEvent;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package io.e3fx.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.Freshness;
+import io.e3fx.app.keys.tree.Freshness;
 import io.e3fx.app.page.ConnectionStatus.State;
-import io.e3fx.app.session.WatchUpdate;
-import io.e3fx.launcher.client.ClientException;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException.Reason;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException.Reason;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

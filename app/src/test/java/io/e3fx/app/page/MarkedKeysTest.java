@@ -2,7 +2,7 @@ package io.e3fx.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Key;
+import io.e3fx.client.Key;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.e3fx.app.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.e3fx.app.fx.FxExtension;
-import io.e3fx.app.fx.Texts;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import javafx.scene.Node;
 import javafx.scene.Scene;

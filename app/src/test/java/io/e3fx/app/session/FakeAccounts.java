@@ -1,15 +1,15 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.AccountAccess;
-import io.e3fx.launcher.client.AccountChange;
-import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdError;
-import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.Permission;
-import io.e3fx.launcher.client.RejectedException;
-import io.e3fx.launcher.client.Role;
-import io.e3fx.launcher.client.User;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

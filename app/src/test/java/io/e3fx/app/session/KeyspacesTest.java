@@ -1,19 +1,23 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.session.connection.Clients;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.session.requests.RequestLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.AccountChange;
-import io.e3fx.launcher.client.Accounts;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyCount;
-import io.e3fx.launcher.client.KeyCount.Precision;
-import io.e3fx.launcher.client.Permission;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyCount.Precision;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.Writes;

@@ -1,11 +1,13 @@
 package io.e3fx.app.session;
 
-import static io.e3fx.app.session.FakeMaintenance.member;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.ObservedCluster;
+import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.ObservedMember.ObservedState;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.RequestListener;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.RequestListener;
 import io.e3fx.launcher.usage.Space;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.e3fx.app.session;
 
-import io.e3fx.launcher.client.Key;
+import io.e3fx.client.Key;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

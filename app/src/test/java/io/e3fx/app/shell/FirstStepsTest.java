@@ -2,8 +2,8 @@ package io.e3fx.app.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
 import org.junit.jupiter.api.Test;
 
 class FirstStepsTest {

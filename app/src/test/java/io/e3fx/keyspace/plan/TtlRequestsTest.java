@@ -3,10 +3,10 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Ttl;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,9 +2,9 @@ package io.e3fx.keyspace.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.ConnectionSettings;
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;

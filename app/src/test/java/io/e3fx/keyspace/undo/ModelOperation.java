@@ -2,7 +2,7 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
-import io.e3fx.launcher.client.KeyAccess;
+import io.e3fx.client.kv.KeyAccess;
 import java.util.List;
 import java.util.function.Function;
 

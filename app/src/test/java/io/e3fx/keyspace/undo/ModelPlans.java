@@ -15,7 +15,7 @@ import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
-import io.e3fx.launcher.client.Key;
+import io.e3fx.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;

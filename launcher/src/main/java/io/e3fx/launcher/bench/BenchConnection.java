@@ -1,6 +1,6 @@
 package io.e3fx.launcher.bench;
 
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.bench;
 
-import io.e3fx.launcher.client.ApiVersion;
+import io.e3fx.client.ApiVersion;
 import java.util.List;
 import java.util.Locale;
 

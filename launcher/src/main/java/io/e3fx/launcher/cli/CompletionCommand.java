@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.completion.Completion;
 import io.e3fx.launcher.cluster.ClusterHome;
 import java.nio.file.Path;

@@ -1,9 +1,10 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.bench.Training;
 import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.launcher.cluster.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.NodeCache;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.io.IOException;

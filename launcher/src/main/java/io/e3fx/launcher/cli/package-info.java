@@ -1,7 +1,4 @@
-/**
- * The command line: {@link io.e3fx.launcher.cli.Main} and one class per command. The etcdctl commands are in {@link
- * io.e3fx.launcher.cli.ctl}.
- */
+/** The entry points of the command line; the commands are in the subpackages. */
 @NullMarked
 package io.e3fx.launcher.cli;
 

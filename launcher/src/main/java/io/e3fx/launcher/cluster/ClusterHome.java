@@ -1,5 +1,8 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.util.HashMap;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,7 +110,7 @@ public record ClusterHome(Path root) {
      *
      * @throws IOException if the parent directory cannot be read
      */
-    static OtherClusterPorts portsOfOtherClusters(Path folder) throws IOException {
+    public static OtherClusterPorts portsOfOtherClusters(Path folder) throws IOException {
         Path own = folder.toAbsolutePath();
         Map<Integer, String> owners = new HashMap<>();
         for (KnownCluster other : clustersIn(OtherClusterPorts.clusters(own))) {

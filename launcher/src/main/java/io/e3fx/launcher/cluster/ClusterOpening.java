@@ -1,5 +1,20 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClustersLock;
+import io.e3fx.launcher.cluster.files.ProcessTable;
+import io.e3fx.launcher.cluster.owner.OwnerLink;
+import io.e3fx.launcher.cluster.ports.PortPlan;
+import io.e3fx.launcher.cluster.ports.PortProbe;
+import io.e3fx.launcher.cluster.process.Signals;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterInUseException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -1,5 +1,9 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.Quorum;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,5 +1,10 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

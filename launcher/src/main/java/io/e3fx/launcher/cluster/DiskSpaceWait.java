@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 

@@ -19,15 +19,15 @@ public record MachineFinding(String check, Verdict verdict, String what, Optiona
         FAIL
     }
 
-    static MachineFinding ok(String check, String what) {
+    public static MachineFinding ok(String check, String what) {
         return new MachineFinding(check, Verdict.OK, what, Optional.empty());
     }
 
-    static MachineFinding warn(String check, String what, String remedy) {
+    public static MachineFinding warn(String check, String what, String remedy) {
         return new MachineFinding(check, Verdict.WARN, what, Optional.of(remedy));
     }
 
-    static MachineFinding fail(String check, String what, String remedy) {
+    public static MachineFinding fail(String check, String what, String remedy) {
         return new MachineFinding(check, Verdict.FAIL, what, Optional.of(remedy));
     }
 }

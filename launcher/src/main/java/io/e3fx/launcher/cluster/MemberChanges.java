@@ -1,9 +1,21 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClustersLock;
+import io.e3fx.launcher.cluster.logs.NodeLog;
+import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
+import io.e3fx.launcher.cluster.ports.PortPlan;
+import io.e3fx.launcher.cluster.ports.PortProbe;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.files.Folders;
-import io.e3fx.launcher.cluster.ClusterRecord.Entry;
-import io.e3fx.launcher.cluster.ClusterRecord.Unfinished;
-import io.e3fx.launcher.cluster.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.spec.ClusterRecord.Entry;
+import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
+import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

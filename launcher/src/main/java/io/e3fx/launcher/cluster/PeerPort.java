@@ -1,5 +1,8 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.ports.PortProbe;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.util.Optional;
 

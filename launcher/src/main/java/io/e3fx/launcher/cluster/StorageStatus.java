@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.client.admin.SpaceQuota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean 
     }
 
     /** The finding about one of {@link #alarms}. */
-    MachineFinding alarm(String alarm) {
+    public MachineFinding alarm(String alarm) {
         String name = cluster.equals(ClusterName.DEFAULT) ? "" : " " + cluster;
         String disarm = "; then run 'etcdctl alarm disarm'.";
         return alarm.equals("NOSPACE")

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.client.admin.RaftStatus;
+import io.e3fx.client.admin.RaftStatus;
 import io.e3fx.launcher.experiment.Outcome.Reason;
 import io.e3fx.launcher.experiment.Outcome.Rejected;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.cluster.ClusterException;
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;

@@ -1,11 +1,11 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.cluster.ClusterException;
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.experiment.ExperimentEvent.Action;
 import io.e3fx.launcher.experiment.Progress.CancelledException;
 import java.time.Duration;

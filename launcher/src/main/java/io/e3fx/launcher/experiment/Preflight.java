@@ -1,14 +1,14 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.client.ClientLimits;
-import io.e3fx.launcher.client.admin.RaftStatus;
-import io.e3fx.launcher.client.admin.SpaceQuota;
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.admin.RaftStatus;
+import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
-import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.ProcessState;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.experiment.Outcome.Reason;
 import io.e3fx.launcher.experiment.Outcome.Rejected;

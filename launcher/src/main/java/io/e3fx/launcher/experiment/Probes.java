@@ -1,16 +1,16 @@
 package io.e3fx.launcher.experiment;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.launcher.client.ClientLimits;
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.EtcdException.Reason;
-import io.e3fx.launcher.client.RejectedException;
-import io.e3fx.launcher.client.admin.AdminClient;
-import io.e3fx.launcher.client.admin.RaftStatus;
-import io.e3fx.launcher.client.v3.V3Client;
-import io.e3fx.launcher.client.v3.V3Method;
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.admin.AdminClient;
+import io.e3fx.client.admin.RaftStatus;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.experiment.Observation.Operation;
 import io.e3fx.messages.RangeRequest;

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.client.admin.RaftStatus;
-import io.e3fx.launcher.cluster.ClusterException;
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.client.admin.RaftStatus;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.experiment.ExperimentEvent.Action;
 import io.e3fx.launcher.experiment.Observation.Operation;
 import io.e3fx.launcher.experiment.Progress.CancelledException;

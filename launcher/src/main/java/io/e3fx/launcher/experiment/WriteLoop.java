@@ -1,6 +1,6 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;

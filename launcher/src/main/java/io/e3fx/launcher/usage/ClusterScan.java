@@ -1,14 +1,14 @@
 package io.e3fx.launcher.usage;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Maintenance;
-import io.e3fx.launcher.client.RejectedException;
-import io.e3fx.launcher.client.Reply;
-import io.e3fx.launcher.client.Scan;
-import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.v3.V3Client;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

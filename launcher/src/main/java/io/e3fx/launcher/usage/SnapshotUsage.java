@@ -1,7 +1,7 @@
 package io.e3fx.launcher.usage;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import io.e3fx.snapshot.SnapshotIndex;
 import io.e3fx.snapshot.SnapshotIndex.Row;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.usage;
 
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
 

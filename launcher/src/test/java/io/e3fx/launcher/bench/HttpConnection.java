@@ -1,7 +1,7 @@
 package io.e3fx.launcher.bench;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

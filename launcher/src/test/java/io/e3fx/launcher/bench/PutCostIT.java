@@ -2,9 +2,9 @@ package io.e3fx.launcher.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.StartedMembers;
-import io.e3fx.launcher.cluster.StartedMembers.Program;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.spec.StartedMembers;
+import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

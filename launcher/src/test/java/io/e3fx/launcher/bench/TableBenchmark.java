@@ -1,13 +1,13 @@
 package io.e3fx.launcher.bench;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
-import static io.e3fx.launcher.cluster.ClusterFixture.await;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
-import io.e3fx.launcher.cluster.StartedMembers;
-import io.e3fx.launcher.cluster.StartedMembers.Program;
+import io.e3fx.launcher.cluster.spec.StartedMembers;
+import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.e3fx.launcher.bench;
 
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.bench;
 
-import io.e3fx.launcher.client.ApiVersion;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
-import io.e3fx.launcher.cluster.StartedMembers;
-import io.e3fx.launcher.cluster.StartedMembers.Program;
+import io.e3fx.launcher.cluster.spec.StartedMembers;
+import io.e3fx.launcher.cluster.spec.StartedMembers.Program;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
-import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands for a local cluster that has auth enabled on one API. */
 @Timeout(300)
-class AuthIT {
+public class AuthIT {
     @TempDir
     private Path home;
 
@@ -46,7 +46,7 @@ class AuthIT {
         }
     }
 
-    static void enableAuth(MemberLayout member, String api) throws Exception {
+    public static void enableAuth(MemberLayout member, String api) throws Exception {
         if (api.equals("v2")) {
             send(member, "PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"p\"}");
             send(member, "PUT", "/v2/auth/enable", "");

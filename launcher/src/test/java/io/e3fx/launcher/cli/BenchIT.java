@@ -2,12 +2,12 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.ClusterClient;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.client.v3.V3Client;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.Key;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.MemberProcesses;
 import java.nio.file.Path;
 import java.util.ArrayList;

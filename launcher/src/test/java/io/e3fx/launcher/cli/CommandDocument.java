@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Reads a command's documentation from docs/commands.md. */
-final class CommandDocument {
+public final class CommandDocument {
 
     private static final Path DOCUMENT = Path.of("..", "docs", "commands.md");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
@@ -29,7 +29,7 @@ final class CommandDocument {
     }
 
     /** Returns the command's documented JSON fields and their possible types. */
-    static JsonShape json(String command) throws IOException {
+    public static JsonShape json(String command) throws IOException {
         Map<String, Set<String>> fields = new TreeMap<>();
         boolean isInTable = false;
         for (String line : section(command).lines().toList()) {

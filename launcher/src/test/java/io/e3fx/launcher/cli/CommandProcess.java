@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a command in a separate process, as a user would. */
-final class CommandProcess {
+public final class CommandProcess {
 
     /** Allows for cold JVMs on a slow, busy machine. */
     private static final int TIMEOUT_SECONDS = 120;
@@ -15,7 +15,7 @@ final class CommandProcess {
     private CommandProcess() {}
 
     /** Returns a builder with the JVM options of {@code packaging/start.sh} and the given cluster home. */
-    static ProcessBuilder builder(Path home, String... arguments) {
+    public static ProcessBuilder builder(Path home, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -30,7 +30,7 @@ final class CommandProcess {
     }
 
     /** Runs the command with the given cluster home. Standard error is merged into standard output. */
-    static CommandRun run(Path home, String... arguments) throws IOException, InterruptedException {
+    public static CommandRun run(Path home, String... arguments) throws IOException, InterruptedException {
         return runWithin(List.of(), home, arguments);
     }
 

@@ -10,23 +10,23 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The exit status, standard output and standard error of a command. */
-record CommandRun(int status, String out, String err) {
+public record CommandRun(int status, String out, String err) {
 
     /** Runs a command with the given cluster home. */
-    static CommandRun of(Path home, String... arguments) {
+    public static CommandRun of(Path home, String... arguments) {
         return of(Map.of("E3FX_HOME", home.toString()), arguments);
     }
 
-    static CommandRun of(Map<String, String> environment, String... arguments) {
+    public static CommandRun of(Map<String, String> environment, String... arguments) {
         return run(false, "", environment, arguments);
     }
 
     /** Runs a command on a simulated terminal, with {@code typed} as the user's input. */
-    static CommandRun onTerminal(Path home, String typed, String... arguments) {
+    public static CommandRun onTerminal(Path home, String typed, String... arguments) {
         return onTerminal(Map.of("E3FX_HOME", home.toString()), typed, arguments);
     }
 
-    static CommandRun onTerminal(Map<String, String> environment, String typed, String... arguments) {
+    public static CommandRun onTerminal(Map<String, String> environment, String typed, String... arguments) {
         return run(true, typed, environment, arguments);
     }
 

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

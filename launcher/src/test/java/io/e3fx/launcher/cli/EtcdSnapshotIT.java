@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.v3.V3Client;
-import io.e3fx.launcher.client.v3.V3Method;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.messages.CompactionRequest;

@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
-import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +33,7 @@ class JsonFieldsTest {
 
     /**
      * Returns the commands with {@code --json}, except those that need a running cluster; see {@link BenchIT}, {@link
-     * DuIT} and {@link ExperimentIT}.
+     * DuIT} and {@code ExperimentIT}.
      */
     static List<String> listings() {
         return CommandHelpTest.commands().stream()

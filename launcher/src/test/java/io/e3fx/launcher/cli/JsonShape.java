@@ -16,14 +16,14 @@ import tools.jackson.core.json.JsonFactory;
  * The field paths of one or more JSON documents, such as {@code faults[].peer}, each with its types: text, number,
  * boolean, list, list of text, object or null. A top-level list is omitted from the paths. Immutable.
  */
-record JsonShape(Map<String, Set<String>> types) {
+public record JsonShape(Map<String, Set<String>> types) {
 
     /**
      * Returns the shape of one document.
      *
      * @throws AssertionError if two objects at the same path have different fields, or the document is not one line
      */
-    static JsonShape of(String line) {
+    public static JsonShape of(String line) {
         Reader reader = new Reader();
         try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), line)) {
             JsonToken root = parser.nextToken();

@@ -1,9 +1,10 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.launcher.cli.cluster.UpReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.launcher.client.Endpoint;
+import io.e3fx.client.transport.Endpoint;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

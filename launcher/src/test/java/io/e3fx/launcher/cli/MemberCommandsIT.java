@@ -1,20 +1,20 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
-import static io.e3fx.launcher.cluster.ClusterFixture.await;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.ClientLimits;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.MemberStats;
-import io.e3fx.launcher.client.v2.ReadOption;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.ClusterEvent;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.e3fx.launcher.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.net.URI;
 import java.net.http.HttpClient;

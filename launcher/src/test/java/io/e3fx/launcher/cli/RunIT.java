@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,11 +2,11 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.net.URI;
 import java.net.http.HttpClient;

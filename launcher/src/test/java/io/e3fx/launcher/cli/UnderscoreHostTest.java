@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.FakeMember;
+import io.e3fx.client.FakeMember;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cli;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.v2.ReadOption;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.RejectedException;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;

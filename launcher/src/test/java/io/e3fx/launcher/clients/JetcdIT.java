@@ -1,16 +1,16 @@
 package io.e3fx.launcher.clients;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
-import static io.e3fx.launcher.cluster.ClusterFixture.await;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
-import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.clients;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,8 +3,8 @@ package io.e3fx.launcher.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;

@@ -1,12 +1,13 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.v2.Health;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.v2.Health;
+import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A cluster of member processes that can be added, moved and removed. Closing it stops them. */
-final class ChangingCluster implements AutoCloseable {
+public final class ChangingCluster implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("\"id\":\"([0-9a-f]+)\"");
 
     private final Path folder;
@@ -34,7 +35,7 @@ final class ChangingCluster implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ConcurrentHashMap<String, ClusterNode> nodes = new ConcurrentHashMap<>();
 
-    static final class ClusterNode {
+    public static final class ClusterNode {
         private final String name;
         private volatile int clientPort;
         private volatile int peerPort;
@@ -64,11 +65,11 @@ final class ChangingCluster implements AutoCloseable {
             clientPort = ClusterFixture.freePorts(1).getFirst();
         }
 
-        String clientUrl() {
+        public String clientUrl() {
             return "http://127.0.0.1:" + clientPort;
         }
 
-        Endpoint endpoint() {
+        public Endpoint endpoint() {
             return Endpoint.parse(clientUrl());
         }
 
@@ -76,21 +77,21 @@ final class ChangingCluster implements AutoCloseable {
             return process.filter(Process::isAlive).isPresent();
         }
 
-        Process process() {
+        public Process process() {
             return process.orElseThrow();
         }
     }
 
     record Response(int status, String body) {}
 
-    ChangingCluster(Path folder) throws Exception {
+    public ChangingCluster(Path folder) throws Exception {
         this.folder = folder;
         this.runtime = NodeRuntime.find();
         Files.createDirectories(folder);
     }
 
     /** Creates a member with free ports, without starting it. */
-    ClusterNode build(String name) throws IOException {
+    public ClusterNode build(String name) throws IOException {
         List<Integer> ports = ClusterFixture.freePorts(2);
         ClusterNode node = new ClusterNode(name, ports.get(0), ports.get(1));
         nodes.put(name, node);
@@ -98,7 +99,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Bootstraps the cluster and waits until all members are healthy. */
-    void bootstrap(List<ClusterNode> initialMembers, String... moreFlags) throws Exception {
+    public void bootstrap(List<ClusterNode> initialMembers, String... moreFlags) throws Exception {
         for (ClusterNode node : initialMembers) {
             start(node, "new", initialMembers, moreFlags);
         }
@@ -121,7 +122,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Adds a member, retrying until the cluster accepts the change. */
-    void add(ClusterNode through, ClusterNode added) throws Exception {
+    public void add(ClusterNode through, ClusterNode added) throws Exception {
         ClusterFixture.await(added.name + " is added", ClusterFixture.TIMEOUT, () -> {
             Response response = send(through, "POST", "/v2/members", "{\"peerURLs\":[\"" + added.peerUrl() + "\"]}");
             if (response.status() == 409) {
@@ -150,7 +151,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Removes a member, retrying until the cluster accepts the change, and waits for its process to exit. */
-    void remove(ClusterNode through, ClusterNode removed) throws Exception {
+    public void remove(ClusterNode through, ClusterNode removed) throws Exception {
         requestRemoval(through, removed);
         Process process = removed.process();
         assertThat(process.waitFor(ClusterFixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
@@ -160,7 +161,7 @@ final class ChangingCluster implements AutoCloseable {
         assertThat(log(removed).strip()).endsWith("the member has been permanently removed from the cluster");
     }
 
-    void requestRemoval(ClusterNode through, ClusterNode removed) throws Exception {
+    public void requestRemoval(ClusterNode through, ClusterNode removed) throws Exception {
         ClusterFixture.await(removed.name + " is removed", ClusterFixture.TIMEOUT, () -> {
             Response response = send(through, "DELETE", "/v2/members/" + removed.id, "");
             assertThat(response.status()).as(response.body()).isIn(204, 410, 500);
@@ -169,7 +170,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Starts a member. With the state {@code existing} and an empty data directory, it joins the given members. */
-    void start(ClusterNode node, String state, List<ClusterNode> members, String... moreFlags) throws IOException {
+    public void start(ClusterNode node, String state, List<ClusterNode> members, String... moreFlags) throws IOException {
         String initialCluster = members.stream()
                 .map(member -> member.name + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
@@ -202,7 +203,7 @@ final class ChangingCluster implements AutoCloseable {
                 .start());
     }
 
-    void kill(ClusterNode node) throws InterruptedException {
+    public void kill(ClusterNode node) throws InterruptedException {
         node.process().destroyForcibly().waitFor();
     }
 
@@ -221,7 +222,7 @@ final class ChangingCluster implements AutoCloseable {
         moved.peerPort = port;
     }
 
-    void awaitHealthy(ClusterNode node) throws Exception {
+    public void awaitHealthy(ClusterNode node) throws Exception {
         try (V2Client client = new V2Client(List.of(node.endpoint()))) {
             ClusterFixture.await(node.name + " is healthy", ClusterFixture.TIMEOUT, () -> {
                 assertThat(node.isAlive()).as(node.name + " runs: " + log(node)).isTrue();
@@ -239,7 +240,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Waits for a leader and returns it. */
-    ClusterNode leader(ClusterNode through) throws Exception {
+    public ClusterNode leader(ClusterNode through) throws Exception {
         try (V2Client client = new V2Client(List.of(through.endpoint()))) {
             List<ClusterNode> bootstrap = new ArrayList<>();
             ClusterFixture.await("a leader", ClusterFixture.TIMEOUT, () -> {
@@ -284,7 +285,7 @@ final class ChangingCluster implements AutoCloseable {
         return new Response(response.statusCode(), response.body());
     }
 
-    Path dataDir(ClusterNode node) {
+    public Path dataDir(ClusterNode node) {
         return folder.resolve(node.name + ".etcd");
     }
 

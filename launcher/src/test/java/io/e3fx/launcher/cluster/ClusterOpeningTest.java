@@ -1,5 +1,15 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClustersLock;
+import io.e3fx.launcher.cluster.ports.PortProbe;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterInUseException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

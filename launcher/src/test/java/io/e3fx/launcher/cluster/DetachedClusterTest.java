@@ -1,5 +1,13 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ProcessTable;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessIdentity;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.NotRunningException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

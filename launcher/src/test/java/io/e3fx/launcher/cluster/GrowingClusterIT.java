@@ -1,10 +1,11 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.v2.ReadOption;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Client;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

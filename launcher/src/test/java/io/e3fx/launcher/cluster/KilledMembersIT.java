@@ -1,13 +1,16 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.v2.Health;
-import io.e3fx.launcher.client.v2.ReadOption;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.Health;
+import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Client;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,22 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.process.Signals;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterInUseException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.Quorum;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.v2.Health;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.Health;
+import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
 import io.e3fx.files.Folders;

@@ -1,8 +1,9 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ class MemberFaultsIT {
         try {
             client.set(key, "1");
             return true;
-        } catch (io.e3fx.launcher.client.EtcdException e) {
+        } catch (io.e3fx.client.EtcdException e) {
             return false;
         }
     }

@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Event;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Watch;
-import io.e3fx.launcher.client.WatchStream;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.v2.V2Client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

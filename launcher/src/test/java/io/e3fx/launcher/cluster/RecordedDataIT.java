@@ -1,15 +1,16 @@
 package io.e3fx.launcher.cluster;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Credentials;
-import io.e3fx.launcher.client.User;
-import io.e3fx.launcher.client.http.RawRequest;
-import io.e3fx.launcher.client.v2.V2Client;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.User;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v2.V2Client;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;

@@ -3,7 +3,7 @@ package io.e3fx.launcher.conformance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.FakeMember;
+import io.e3fx.client.FakeMember;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.e3fx.launcher.etcdctl;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,13 +1,13 @@
 package io.e3fx.launcher.etcdctl;
 
-import io.e3fx.launcher.client.ClientOptions;
-import io.e3fx.launcher.client.Endpoint;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Member;
-import io.e3fx.launcher.client.tls.TlsFiles;
-import io.e3fx.launcher.client.v2.V2Client;
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.io.IOException;
 import java.net.URI;

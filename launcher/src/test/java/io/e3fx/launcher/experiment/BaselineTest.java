@@ -2,7 +2,7 @@ package io.e3fx.launcher.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.admin.RaftStatus;
+import io.e3fx.client.admin.RaftStatus;
 import io.e3fx.launcher.experiment.Outcome.Reason;
 import io.e3fx.launcher.experiment.Outcome.Rejected;
 import java.util.HashMap;

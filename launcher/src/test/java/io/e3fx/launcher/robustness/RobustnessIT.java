@@ -1,11 +1,11 @@
 package io.e3fx.launcher.robustness;
 
-import static io.e3fx.launcher.cluster.FaultyCluster.SIZE;
+import static io.e3fx.launcher.cluster.process.FaultyCluster.SIZE;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.FaultyCluster;
+import io.e3fx.launcher.cluster.process.FaultyCluster;
 import io.e3fx.launcher.robustness.History.Operation;
 import io.e3fx.launcher.robustness.History.Response;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.robustness;
 
-import static io.e3fx.launcher.cluster.ClusterFixture.TIMEOUT;
-import static io.e3fx.launcher.cluster.ClusterFixture.await;
-import static io.e3fx.launcher.cluster.FaultyCluster.SIZE;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static io.e3fx.launcher.cluster.files.ClusterFixture.await;
+import static io.e3fx.launcher.cluster.process.FaultyCluster.SIZE;
 import static io.e3fx.launcher.robustness.Request.LATEST;
 import static io.e3fx.launcher.robustness.Request.NO_LEASE;
 

@@ -2,7 +2,7 @@ package io.e3fx.launcher.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.ClusterFixture;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.e3fx.launcher.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import io.e3fx.launcher.usage.UsageNode.Kind;
 import java.util.NavigableMap;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.e3fx.app.session.v2;
 
-import io.e3fx.launcher.client.EtcdError;
-import io.e3fx.launcher.client.v2.ErrorCode;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.v2.ErrorCode;
 import java.util.Optional;
 
 /** Selects texts by the error code of a v2 response. */

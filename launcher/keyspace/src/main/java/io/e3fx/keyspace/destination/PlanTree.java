@@ -1,12 +1,12 @@
 package io.e3fx.keyspace.destination;
 
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Guard;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Subtree;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.kv.Write;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;

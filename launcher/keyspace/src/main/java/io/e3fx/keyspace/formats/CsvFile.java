@@ -5,7 +5,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;

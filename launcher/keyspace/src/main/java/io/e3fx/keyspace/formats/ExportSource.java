@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.keyspace.formats.FileContents.Naming;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.LostBytes;
-import io.e3fx.launcher.client.Scan;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Scan;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;

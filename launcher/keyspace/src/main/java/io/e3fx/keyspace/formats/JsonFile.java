@@ -2,7 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Format;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import java.io.Writer;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Subtree;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

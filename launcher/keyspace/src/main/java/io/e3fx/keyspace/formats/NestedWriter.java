@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -2,8 +2,8 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.keyspace.formats.FileLimits;
-import io.e3fx.launcher.client.Subtree;
+import io.e3fx.client.kv.Subtree;
 
 /**
  * Limits for operations on many keys. Immutable.

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyRange;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyRange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

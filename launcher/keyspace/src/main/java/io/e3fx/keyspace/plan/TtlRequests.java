@@ -1,14 +1,14 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.keyspace.v2.NodeWrites;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.LostBytes;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.task;
 
-import io.e3fx.launcher.client.Guard;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Write;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;

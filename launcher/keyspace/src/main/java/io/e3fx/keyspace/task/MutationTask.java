@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.task;
 
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Guard;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyAccess;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Mutation;
-import io.e3fx.launcher.client.Mutation.Group;
-import io.e3fx.launcher.client.WriteOutcome;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Mutation.Group;
+import io.e3fx.client.kv.WriteOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

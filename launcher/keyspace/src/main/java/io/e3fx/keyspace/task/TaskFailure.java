@@ -1,9 +1,9 @@
 package io.e3fx.keyspace.task;
 
-import io.e3fx.launcher.client.EtcdException;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.RejectedException;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.RejectedException;
 import java.util.Optional;
 
 /** The reason why a task left a key unchanged. Immutable. */

@@ -2,11 +2,11 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.NodeWrites;
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Guard;
-import io.e3fx.launcher.client.KeyNode;
-import io.e3fx.launcher.client.Ttl;
-import io.e3fx.launcher.client.Write;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.e3fx.keyspace.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

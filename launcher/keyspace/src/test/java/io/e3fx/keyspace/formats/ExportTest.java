@@ -3,9 +3,9 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

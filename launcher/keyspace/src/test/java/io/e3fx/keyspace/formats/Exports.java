@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
-import io.e3fx.launcher.client.KeyNode;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

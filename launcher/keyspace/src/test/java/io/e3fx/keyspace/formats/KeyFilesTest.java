@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.e3fx.keyspace.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Bytes;
-import io.e3fx.launcher.client.Key;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.client.Bytes;
+import io.e3fx.client.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

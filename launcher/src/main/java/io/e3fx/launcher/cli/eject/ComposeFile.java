@@ -1,6 +1,6 @@
 package io.e3fx.launcher.cli.eject;
 
-import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.eject;
 
-import io.e3fx.launcher.cluster.ClusterLayout;
-import io.e3fx.launcher.cluster.MemberLayout;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.util.ArrayList;

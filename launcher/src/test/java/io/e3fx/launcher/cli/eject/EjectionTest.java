@@ -3,10 +3,10 @@ package io.e3fx.launcher.cli.eject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cli.eject.Ejection.Format;
-import io.e3fx.launcher.cluster.ClusterLayout;
-import io.e3fx.launcher.cluster.MemberLayout;
-import io.e3fx.launcher.cluster.MemberLayout.Origin;
-import io.e3fx.launcher.cluster.MemberPorts;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import java.nio.file.Path;

@@ -6,16 +6,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * A memory budget for bodies being read or written, shared by all connections so that clients with large bodies cannot
  * fill the heap. Thread-safe and non-blocking.
  */
-final class BodyMemory {
+public final class BodyMemory {
     private final long bytes;
     private final AtomicLong held = new AtomicLong();
 
-    BodyMemory(long bytes) {
+    public BodyMemory(long bytes) {
         this.bytes = bytes;
     }
 
     /** Reserves the bytes if they fit in the budget; otherwise reserves nothing and returns false. */
-    boolean tryReserve(long more) {
+    public boolean tryReserve(long more) {
         if (held.addAndGet(more) <= bytes) {
             return true;
         }
@@ -24,11 +24,11 @@ final class BodyMemory {
     }
 
     /** Releases reserved bytes. */
-    void release(long reserved) {
+    public void release(long reserved) {
         held.addAndGet(-reserved);
     }
 
-    long heldBytes() {
+    public long heldBytes() {
         return held.get();
     }
 }

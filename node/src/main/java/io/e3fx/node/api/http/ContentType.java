@@ -21,7 +21,7 @@ public enum ContentType {
     }
 
     /** Returns the pre-encoded header. */
-    HttpField field() {
+    public HttpField field() {
         return field;
     }
 }

@@ -38,7 +38,7 @@ public final class GoSyntax {
      * Returns the end offset of the first value at or after {@code from}, ignoring any text that follows. Like Go's
      * streaming decoder, it reports truncated input with a different message than {@link #problem}.
      */
-    static int end(byte[] text, int from) throws SyntaxException {
+    public static int end(byte[] text, int from) throws SyntaxException {
         GoSyntax syntax = new GoSyntax(text, from);
         try {
             syntax.firstValue();
@@ -232,7 +232,7 @@ public final class GoSyntax {
     }
 
     /** The text is not valid JSON. */
-    static final class SyntaxException extends Exception {
+    public static final class SyntaxException extends Exception {
         private static final long serialVersionUID = 1L;
 
         SyntaxException(String message) {

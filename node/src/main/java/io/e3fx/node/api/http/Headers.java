@@ -4,14 +4,14 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.PreEncodedHttpField;
 
 /** Constant header fields, pre-encoded. */
-final class Headers {
+public final class Headers {
     static final HttpField NO_SNIFF = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
-    static final HttpField ALLOW_HEADERS =
+    public static final HttpField ALLOW_HEADERS =
             new PreEncodedHttpField("Access-Control-Allow-Headers", "accept, content-type, authorization");
-    static final HttpField ALLOW_METHODS =
+    public static final HttpField ALLOW_METHODS =
             new PreEncodedHttpField("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
-    static final HttpField ALLOW_ANY_ORIGIN = new PreEncodedHttpField("Access-Control-Allow-Origin", "*");
-    static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
+    public static final HttpField ALLOW_ANY_ORIGIN = new PreEncodedHttpField("Access-Control-Allow-Origin", "*");
+    public static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
 
     private Headers() {}
 }

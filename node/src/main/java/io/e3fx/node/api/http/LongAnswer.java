@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>The unsent rest keeps an old version of the store reachable, and clients can hold any number of such versions by not
  * reading. It is therefore softly referenced: when the heap runs short, the response fails instead of the member.
  */
-final class LongAnswer implements Callback {
+public final class LongAnswer implements Callback {
     private static final Logger LOG = LoggerFactory.getLogger(LongAnswer.class);
 
     private final Content.Sink sink;
@@ -31,7 +31,7 @@ final class LongAnswer implements Callback {
      *
      * @param pieces an empty piece stops the writing; a piece marked as last also completes the response
      */
-    LongAnswer(Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
+    public LongAnswer(Content.Sink sink, Supplier<ServerExchange.Piece> pieces, Executor pool, Callback whenWritten) {
         this.sink = sink;
         this.rest = new SoftReference<>(pieces);
         this.pool = pool;
@@ -39,7 +39,7 @@ final class LongAnswer implements Callback {
     }
 
     /** Writes {@code first} and then the pieces. */
-    void start(ByteBuffer first) {
+    public void start(ByteBuffer first) {
         sink.write(false, first, this);
     }
 

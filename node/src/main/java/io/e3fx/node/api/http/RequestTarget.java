@@ -89,7 +89,7 @@ public record RequestTarget(String authority, String path, String query, boolean
      * Normalizes empty, {@code .} and {@code ..} segments, keeping a trailing slash (cases path-double-slash,
      * path-dots).
      */
-    String cleanPath() {
+    public String cleanPath() {
         if (!path.contains("//") && !path.contains("/.")) {
             return path.startsWith("/") ? path : "/" + path;
         }
@@ -108,7 +108,7 @@ public record RequestTarget(String authority, String path, String query, boolean
     }
 
     /** Returns the redirect location for a non-canonical path: the escaped canonical path and the original query. */
-    String cleanLocation() {
+    public String cleanLocation() {
         String location = PercentEncoding.encodePath(cleanPath());
         return hasQuery && !query.isEmpty() ? location + "?" + query : location;
     }

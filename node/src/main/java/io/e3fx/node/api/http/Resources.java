@@ -11,10 +11,10 @@ import java.util.concurrent.Executor;
  * @param bodies the memory budget for request bodies
  * @param responses the memory budget for response buffers that clients have not read yet
  */
-record Resources(
+public record Resources(
         Executor pool, SerialExecutor completions, SerialExecutor events, BodyMemory bodies, BodyMemory responses) {
 
-    static Resources on(Executor pool, ApiLimits limits) {
+    public static Resources on(Executor pool, ApiLimits limits) {
         return new Resources(
                 pool,
                 new SerialExecutor(pool),

@@ -23,7 +23,7 @@ public record RpcLimits(
         int resetsPerSecond,
         Keepalive keepalive) {
     /** The status of a request that does not fit in the shared memory budget. */
-    static final CallStatus NO_CAPACITY = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+    public static final CallStatus NO_CAPACITY = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     /**
      * Pings in both directions. The server sends none unless interval and timeout are positive.
@@ -33,14 +33,14 @@ public record RpcLimits(
      * @param minTime the shortest time between the pings of a client; zero for no limit
      */
     public record Keepalive(Duration interval, Duration timeout, Duration minTime) {
-        static final Keepalive NONE = new Keepalive(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+        public static final Keepalive NONE = new Keepalive(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-        boolean isEnabled() {
+        public boolean isEnabled() {
             return interval.isPositive() && timeout.isPositive();
         }
     }
 
-    static CallStatus tooLong(long bytes, int limit) {
+    public static CallStatus tooLong(long bytes, int limit) {
         return new CallStatus(
                 StatusCode.RESOURCE_EXHAUSTED,
                 "grpc: received message larger than max (%d vs. %d)".formatted(bytes, limit));

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * only one thread handoff. Each request or watcher has at most one queued task, so their limits also bound the queue.
  * Thread-safe.
  */
-final class SerialExecutor implements Executor {
+public final class SerialExecutor implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
 
     private final Executor pool;

@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadFactory;
  * @param administration operations beyond etcd's API, and the Raft status
  * @param readiness until the member is ready, only the version, health, metrics and admin endpoints respond
  * @param clock timestamps requests
- * @param passwordThreads creates the threads of {@link Bcrypt}
+ * @param passwordThreads creates the threads of {@code Bcrypt}
  */
 public record ServedMember(
         Self self,

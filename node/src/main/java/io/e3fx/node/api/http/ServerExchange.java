@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http;
 
+import io.e3fx.node.api.http.connection.ClientCertificate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.json.JsonObject;
@@ -32,7 +33,7 @@ public final class ServerExchange {
      */
     public record Piece(ByteBuffer bytes, boolean isLast) {}
 
-    ServerExchange(
+    public ServerExchange(
             Request request, RequestTarget target, Response response, TimedResponse callback, Resources resources) {
         this.request = request;
         this.target = target;
@@ -195,23 +196,23 @@ public final class ServerExchange {
         }
     }
 
-    Resources resources() {
+    public Resources resources() {
         return resources;
     }
 
-    Request request() {
+    public Request request() {
         return request;
     }
 
-    Response response() {
+    public Response response() {
         return response;
     }
 
-    TimedResponse callback() {
+    public TimedResponse callback() {
         return callback;
     }
 
-    HttpFields.Mutable headers() {
+    public HttpFields.Mutable headers() {
         return response.getHeaders();
     }
 }

@@ -36,7 +36,7 @@ public enum StatusCode {
     }
 
     /** Returns the name used in Go, such as {@code PermissionDenied}. */
-    String goName() {
+    public String goName() {
         return switch (this) {
             case OK -> "OK";
             case CANCELLED -> "Canceled";
@@ -47,7 +47,7 @@ public enum StatusCode {
         };
     }
 
-    int httpStatus() {
+    public int httpStatus() {
         return httpStatus;
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http;
 
+import io.e3fx.node.api.http.connection.DisconnectNotice;
 import java.util.Optional;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;

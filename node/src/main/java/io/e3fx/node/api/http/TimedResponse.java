@@ -8,14 +8,14 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Records a request and its latency when the response is complete. Requests whose client disconnected are not recorded.
  */
-final class TimedResponse extends Callback.Nested {
+public final class TimedResponse extends Callback.Nested {
     private final HttpMetrics metrics;
     private final HttpMetrics.Endpoint endpoint;
     private final Request request;
     private final Response response;
     private volatile boolean isExcluded;
 
-    TimedResponse(
+    public TimedResponse(
             HttpMetrics metrics, HttpMetrics.Endpoint endpoint, Request request, Response response, Callback callback) {
         super(callback);
         this.metrics = metrics;
@@ -25,7 +25,7 @@ final class TimedResponse extends Callback.Nested {
     }
 
     /** Excludes a request that waits for events, because its latency is meaningless. */
-    void exclude() {
+    public void exclude() {
         isExcluded = true;
     }
 

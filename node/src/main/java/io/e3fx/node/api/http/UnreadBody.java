@@ -16,7 +16,7 @@ import org.eclipse.jetty.util.thread.Invocable;
  * make the client lose the response. A write also waits for the body, and is not executed if the body is truncated. Not
  * thread-safe; Jetty calls it serially.
  */
-final class UnreadBody implements Invocable.Task {
+public final class UnreadBody implements Invocable.Task {
     /** The same drain limit as for an oversized form. A client that sends more may lose the response. */
     private static final long MAX_BYTES = 64 << 20;
 
@@ -35,7 +35,7 @@ final class UnreadBody implements Invocable.Task {
      * Drains the body, then runs {@code then}. Does not wait if the body was already read or the client expects 100
      * Continue. If the body is too long or unreadable, the connection is closed after the response.
      */
-    static void drain(Request request, Response response, Runnable then) {
+    public static void drain(Request request, Response response, Runnable then) {
         await(request, then, _ -> {
             response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
             then.run();
@@ -43,7 +43,7 @@ final class UnreadBody implements Invocable.Task {
     }
 
     /** Drains the body, then runs {@code then}. Calls {@code broken} instead if the body is too long or unreadable. */
-    static void await(Request request, Runnable then, Consumer<Throwable> broken) {
+    public static void await(Request request, Runnable then, Consumer<Throwable> broken) {
         String expectation = HttpHeaderValue.CONTINUE.asString();
         if (request.getHeaders().contains(HttpHeader.EXPECT, expectation)) {
             then.run();

@@ -3,7 +3,7 @@
  * This is the only package that depends on Jetty; an {@link io.e3fx.node.api.http.Api} sees only {@link
  * io.e3fx.node.api.http.ServerExchange}.
  *
- * <p>Methods that clients call over gRPC or its JSON gateway are {@link io.e3fx.node.api.http.Rpc}s.
+ * <p>Methods that clients call over gRPC or its JSON gateway are {@link io.e3fx.node.api.http.rpc.Rpc}s.
  *
  * <p>A request is handled on Jetty's selector thread until it has to wait. Asynchronous results (commits, read
  * barriers, watch events) are dispatched through {@link io.e3fx.node.api.http.SerialExecutor}, so that the apply thread

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v2;
 
-import io.e3fx.node.api.http.BasicCredentials;
-import io.e3fx.node.api.http.RootCheck;
+import io.e3fx.node.api.http.auth.BasicCredentials;
+import io.e3fx.node.api.http.auth.RootCheck;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.machine.EtcdApi;

@@ -2,7 +2,7 @@ package io.e3fx.node.api.v2;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.e3fx.node.api.http.Bcrypt;
+import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.v2.Auth;
 import io.e3fx.node.v2.V2PasswordHash;
 import io.e3fx.node.v2.V2User;

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
-import io.e3fx.node.api.http.Bcrypt;
-import io.e3fx.node.api.http.JsonWebTokens;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.api.http.auth.JsonWebTokens;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -3,11 +3,11 @@ package io.e3fx.node.api.v3;
 import io.e3fx.messages.HealthCheckRequest;
 import io.e3fx.messages.HealthCheckResponse;
 import io.e3fx.messages.HealthCheckResponse.ServingStatus;
-import io.e3fx.node.api.http.ResponseStream;
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.rpc.ResponseStream;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.Responder;
-import io.e3fx.node.api.http.Rpc;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.StatusCode;
 import java.util.List;
 

@@ -16,7 +16,7 @@ import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.messages.TxnResponse;
-import io.e3fx.node.api.http.LazyMessage;
+import io.e3fx.node.api.http.rpc.LazyMessage;
 import io.e3fx.node.v3.Compare;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.LazyList;

@@ -1,9 +1,9 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.Responder;
+import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Applied;

@@ -1,6 +1,6 @@
 package io.e3fx.node.api.v3;
 
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.rpc.Call;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;

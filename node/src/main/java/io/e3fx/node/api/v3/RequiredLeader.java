@@ -1,10 +1,10 @@
 package io.e3fx.node.api.v3;
 
 import com.google.protobuf.Message;
-import io.e3fx.node.api.http.BidiStream;
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.rpc.BidiStream;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.Rpc;
+import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Consensus;
 import java.time.Duration;

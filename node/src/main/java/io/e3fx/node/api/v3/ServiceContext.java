@@ -1,13 +1,13 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.BasicCredentials;
-import io.e3fx.node.api.http.Bcrypt;
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.auth.BasicCredentials;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
-import io.e3fx.node.api.http.Responder;
-import io.e3fx.node.api.http.RootCheck;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.auth.RootCheck;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Applied;

@@ -1,6 +1,6 @@
 package io.e3fx.node.api.v3;
 
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.DataFormat;

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
-import io.e3fx.node.api.http.Rpc;
-import io.e3fx.node.api.http.Rpcs;
+import io.e3fx.node.api.http.rpc.Rpc;
+import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.MembershipChanges;

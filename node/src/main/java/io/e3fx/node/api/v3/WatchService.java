@@ -2,7 +2,7 @@ package io.e3fx.node.api.v3;
 
 import com.google.protobuf.Message;
 import io.e3fx.messages.WatchRequest;
-import io.e3fx.node.api.http.Rpc;
+import io.e3fx.node.api.http.rpc.Rpc;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,5 +1,10 @@
 package io.e3fx.node.api.http;
 
+import io.e3fx.node.api.http.rpc.BidiStream;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.rpc.ResponseStream;
+import io.e3fx.node.api.http.rpc.Rpc;
 import com.google.protobuf.ByteString;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
@@ -16,19 +21,19 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A test service that uses etcd's message types; each request selects its behaviour. Thread-safe. */
-final class EchoService {
-    static final CallStatus REJECTION = new CallStatus(StatusCode.OUT_OF_RANGE, "100 % zu spät\n");
+public final class EchoService {
+    public static final CallStatus REJECTION = new CallStatus(StatusCode.OUT_OF_RANGE, "100 % zu spät\n");
 
     /** Calls that wait for the test to respond. */
-    final BlockingQueue<Responder<RangeResponse>> waiting = new LinkedBlockingQueue<>();
+    public final BlockingQueue<Responder<RangeResponse>> waiting = new LinkedBlockingQueue<>();
 
     /** The name of each stream that has closed. */
-    final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
+    public final BlockingQueue<String> closed = new LinkedBlockingQueue<>();
 
     /** The number of responses that counting streams have produced. */
-    final AtomicInteger produced = new AtomicInteger();
+    public final AtomicInteger produced = new AtomicInteger();
 
-    List<Rpc<?, ?>> methods() {
+    public List<Rpc<?, ?>> methods() {
         return List.of(
                 Rpc.unary("/test.Echo/Once", List.of("echo/once"), RangeRequest.getDefaultInstance(), this::once),
                 Rpc.serverStreaming(
@@ -48,7 +53,7 @@ final class EchoService {
                         _ -> new EchoStream(false)));
     }
 
-    static RangeRequest request(String key, long limit) {
+    public static RangeRequest request(String key, long limit) {
         return RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setLimit(limit)
@@ -56,7 +61,7 @@ final class EchoService {
     }
 
     /** Builds a response with the key and a value of the given size. */
-    static RangeResponse response(ByteString key, long bytes) {
+    public static RangeResponse response(ByteString key, long bytes) {
         return RangeResponse.newBuilder()
                 .addKvs(KeyValue.newBuilder()
                         .setKey(key)

@@ -3,7 +3,7 @@ package io.e3fx.node.api.v2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.api.http.Bcrypt;
+import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.v2.Auth;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.V2PasswordHash;

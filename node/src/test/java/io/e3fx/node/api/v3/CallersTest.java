@@ -2,7 +2,7 @@ package io.e3fx.node.api.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.api.http.Call;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.machine.StateListener.Login;
 import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.Caller;

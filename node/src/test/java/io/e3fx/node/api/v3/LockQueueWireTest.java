@@ -16,7 +16,7 @@ import io.e3fx.messages.ResignRequest;
 import io.e3fx.messages.ResignResponse;
 import io.e3fx.messages.UnlockRequest;
 import io.e3fx.messages.UnlockResponse;
-import io.e3fx.node.api.http.ListeningClient;
+import io.e3fx.node.api.http.grpc.ListeningClient;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.V3Request;

@@ -30,7 +30,7 @@ import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.PutResponse;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
-import io.e3fx.node.api.http.ListeningClient;
+import io.e3fx.node.api.http.grpc.ListeningClient;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.node.v3.V3PasswordHash;

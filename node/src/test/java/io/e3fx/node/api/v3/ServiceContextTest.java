@@ -3,7 +3,7 @@ package io.e3fx.node.api.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.Responder;
+import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.StatusCode;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
-import io.e3fx.node.api.http.ListeningClient;
+import io.e3fx.node.api.http.grpc.ListeningClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,0 +1,146 @@
+package io.e3fx.app.cluster.auth;
+
+import io.e3fx.app.cluster.auth.AccountSelection.Action;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.Permission.Keys;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The input of an account dialog. Fields that the action does not use are ignored. Immutable; {@code toString} omits
+ * the password.
+ *
+ * @param name the new user or role, or the user who signs in
+ * @param confirmation the password confirmation
+ * @param roles the roles that the user should have
+ * @param permission the permission to grant to the role
+ */
+record AccountForm(String name, String password, String confirmation, Set<String> roles, Permission permission) {
+
+    /** A reason why the input is invalid. */
+    enum Violation {
+        NAME,
+        TAKEN,
+        PASSWORD,
+        DIFFERENT,
+        KEYS,
+        ORDER
+    }
+
+    AccountForm {
+        roles = Set.copyOf(roles);
+    }
+
+    /** Returns the first validation error, if any. */
+    Optional<Violation> validate(Action action, Accounts now) {
+        return switch (action) {
+            case ENABLE, SET_PASSWORD -> validatePassword();
+            case SIGN_IN -> validateName().or(this::noPassword);
+            case ADD_USER -> validateName().or(() -> taken(now.user(name))).or(this::validatePassword);
+            case ADD_ROLE -> validateName().or(() -> taken(now.role(name))).or(this::validateKeys);
+            case ALLOW -> validateKeys();
+            case DISABLE, SET_ROLES, REMOVE_USER, FORBID, REMOVE_ROLE -> Optional.empty();
+        };
+    }
+
+    /** A colon would end the name in the credentials, and a slash would end it in a v2 API path. */
+    private Optional<Violation> validateName() {
+        return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Violation.NAME);
+    }
+
+    private static Optional<Violation> taken(Optional<?> existing) {
+        return existing.map(_ -> Violation.TAKEN);
+    }
+
+    private Optional<Violation> noPassword() {
+        return password.isEmpty() ? Optional.of(Violation.PASSWORD) : Optional.empty();
+    }
+
+    private Optional<Violation> validatePassword() {
+        return noPassword().or(() -> password.equals(confirmation) ? Optional.empty() : Optional.of(Violation.DIFFERENT));
+    }
+
+    private Optional<Violation> validateKeys() {
+        return switch (permission.keys()) {
+            case Keys.Key(Bytes key) when key.isEmpty() -> Optional.of(Violation.KEYS);
+            case Keys.Range(Bytes first, Bytes end)
+            when !end.isEmpty() && first.compareTo(end) >= 0 -> Optional.of(Violation.ORDER);
+            case Keys.Key _, Keys.Prefix _, Keys.Range _ -> Optional.empty();
+        };
+    }
+
+    /** Returns the changes to apply, in order. The input must be valid, and the action's target must be selected. */
+    List<AccountChange> changes(Action action, AccountSelection selection) {
+        String user = selection.user().map(User::name).orElse("");
+        String role = selection.line().map(line -> line.role().name()).orElse("");
+        return switch (action) {
+            case ENABLE -> enabling(selection.accounts().orElseThrow(), password);
+            case DISABLE -> List.of(new AccountChange.Disable());
+            case SIGN_IN -> List.of();
+            case ADD_USER -> {
+                List<AccountChange> changes = new ArrayList<>();
+                changes.add(new AccountChange.AddUser(credentials()));
+                changes.addAll(granting(new User(name, List.of())));
+                yield changes;
+            }
+            case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
+            case SET_ROLES -> granting(selection.user().orElseThrow());
+            case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
+            case ADD_ROLE -> List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
+            case ALLOW -> List.of(new AccountChange.GrantPermission(role, permission));
+            case FORBID ->
+                List.of(new AccountChange.RevokePermission(
+                        role,
+                        selection.line().flatMap(AccountSelection.Line::permission).orElseThrow()));
+            case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(role));
+        };
+    }
+
+    Credentials credentials() {
+        return new Credentials(name, password);
+    }
+
+    private List<AccountChange> granting(User user) {
+        List<AccountChange> changes = new ArrayList<>();
+        for (String role : user.roles()) {
+            if (!roles.contains(role)) {
+                changes.add(new AccountChange.RevokeRole(user.name(), role));
+            }
+        }
+        for (String role : roles.stream().sorted().toList()) {
+            if (!user.roles().contains(role)) {
+                changes.add(new AccountChange.GrantRole(user.name(), role));
+            }
+        }
+        return changes;
+    }
+
+    /** Enabling authentication requires a root user with the root role and a known password. */
+    static List<AccountChange> enabling(Accounts now, String password) {
+        Credentials root = new Credentials(Role.ROOT, password);
+        Optional<User> user = now.user(Role.ROOT);
+        List<AccountChange> changes = new ArrayList<>();
+        changes.add(user.isPresent() ? new AccountChange.SetPassword(root) : new AccountChange.AddUser(root));
+        if (now.role(Role.ROOT).isEmpty()) {
+            changes.add(new AccountChange.AddRole(Role.ROOT));
+        }
+        if (user.filter(existing -> existing.roles().contains(Role.ROOT)).isEmpty()) {
+            changes.add(new AccountChange.GrantRole(Role.ROOT, Role.ROOT));
+        }
+        changes.add(new AccountChange.Enable());
+        return changes;
+    }
+
+    @Override
+    public String toString() {
+        return "AccountForm[" + name + ", " + roles + ", " + permission + "]";
+    }
+}

@@ -1,0 +1,118 @@
+package io.e3fx.app.cluster.auth;
+
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
+import java.util.Optional;
+
+/**
+ * The selected user and permission, and the actions available for them. Immutable.
+ *
+ * @param accounts the users and roles as last read; empty before the first read
+ * @param currentUser the user who is signed in
+ */
+record AccountSelection(
+        Optional<Accounts> accounts,
+        Optional<String> currentUser,
+        boolean isReadOnly,
+        Optional<User> user,
+        Optional<Line> line) {
+
+    /** The state before the first read. */
+    static AccountSelection initial(Optional<String> currentUser) {
+        return new AccountSelection(Optional.empty(), currentUser, false, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * A row of the roles table: one permission of a role.
+     *
+     * @param permission empty if the role has no permissions
+     */
+    record Line(Role role, Optional<Permission> permission) {}
+
+    enum Action {
+        ENABLE,
+        DISABLE,
+        SIGN_IN,
+        ADD_USER,
+        SET_PASSWORD,
+        SET_ROLES,
+        REMOVE_USER,
+        ADD_ROLE,
+        ALLOW,
+        FORBID,
+        REMOVE_ROLE;
+
+        boolean isRemoval() {
+            return this == REMOVE_USER || this == FORBID || this == REMOVE_ROLE;
+        }
+
+        /** The name of the user or role that this action applies to. */
+        String targetName(AccountSelection selection) {
+            boolean targetsUser = this == SET_PASSWORD || this == SET_ROLES || this == REMOVE_USER;
+            return targetsUser
+                    ? selection.user().map(User::name).orElse("")
+                    : selection.line().map(line -> line.role().name()).orElse("");
+        }
+    }
+
+    /** A reason why an action is unavailable. */
+    enum DisabledReason {
+        /** Users and roles have not been read yet. */
+        UNREAD,
+        /** The connection is read-only. */
+        READ_ONLY,
+        /** The action requires the root role. */
+        NOT_ROOT,
+        /** The action needs a selected user, role or permission. */
+        NOTHING_CHOSEN,
+        /** The root user cannot be changed while authentication is enabled. */
+        ROOT_USER,
+        /** The root role always has all permissions. */
+        ROOT_ROLE,
+        /** The signed-in user would be locked out. */
+        ONESELF
+    }
+
+    /** Returns why the action is unavailable, or empty if it is available. */
+    Optional<DisabledReason> disabledReason(Action action) {
+        if (action == Action.SIGN_IN) {
+            return Optional.empty();
+        }
+        if (accounts.isEmpty()) {
+            return Optional.of(DisabledReason.UNREAD);
+        }
+        if (accounts.get().scope() != Accounts.Scope.ALL) {
+            return Optional.of(DisabledReason.NOT_ROOT);
+        }
+        if (isReadOnly) {
+            return Optional.of(DisabledReason.READ_ONLY);
+        }
+        return switch (action) {
+            case ENABLE, DISABLE, SIGN_IN, ADD_USER, ADD_ROLE -> Optional.empty();
+            case SET_PASSWORD -> missing(user);
+            case SET_ROLES, REMOVE_USER -> missing(user).or(this::userObstacle);
+            case ALLOW, REMOVE_ROLE -> missing(line).or(this::roleObstacle);
+            case FORBID -> missing(line.flatMap(Line::permission)).or(this::roleObstacle);
+        };
+    }
+
+    private static Optional<DisabledReason> missing(Optional<?> selection) {
+        return selection.isPresent() ? Optional.empty() : Optional.of(DisabledReason.NOTHING_CHOSEN);
+    }
+
+    private Optional<DisabledReason> userObstacle() {
+        if (accounts.filter(Accounts::isEnabled).isEmpty()) {
+            return Optional.empty();
+        }
+        if (user.filter(one -> one.name().equals(Role.ROOT)).isPresent()) {
+            return Optional.of(DisabledReason.ROOT_USER);
+        }
+        return user.map(User::name).equals(currentUser) ? Optional.of(DisabledReason.ONESELF) : Optional.empty();
+    }
+
+    private Optional<DisabledReason> roleObstacle() {
+        return line.filter(one -> one.role().name().equals(Role.ROOT)).map(_ -> DisabledReason.ROOT_ROLE);
+    }
+}

@@ -1,0 +1,92 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.text.Sizes;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+
+/**
+ * The display text of a finding.
+ *
+ * @param cause an identifier that is stable while the details of the finding change
+ * @param offersReclaim whether reclaiming space is a remedy
+ */
+record FindingText(String cause, Finding.Severity severity, String title, String remedy, boolean offersReclaim) {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+
+    static FindingText of(Finding finding, Instant now, Texts texts) {
+        Words words = new Words(finding, texts);
+        return switch (finding) {
+            case Finding.NoQuorum(int responding, int voters) ->
+                words.of("noQuorum", responding, voters, voters / 2 + 1);
+            case Finding.Alarmed(Alarm.Kind kind, var members) -> words.of(kind.name(), list(members));
+            case Finding.NearQuota full ->
+                words.of(
+                        "nearQuota",
+                        full.member(),
+                        100 * full.bytes() / full.quotaBytes(),
+                        Sizes.text(full.bytes()),
+                        Sizes.text(full.quotaBytes()),
+                        Sizes.text(full.bytesInUse()));
+            case Finding.Down(var members) -> words.of("down", list(members));
+            case Finding.Unreachable(var members, var route, var advertised, boolean areRunning) ->
+                words.of(
+                        "unreachable." + route,
+                        list(members),
+                        list(advertised),
+                        texts.get(areRunning ? "health.unreachable.running" : "health.unreachable.unknown"));
+            case Finding.Unresponsive(var members) -> words.of("unresponsive", list(members));
+            case Finding.EnteredOnly(var members, var entered, var advertised) ->
+                words.of("enteredOnly", list(members), list(entered), list(advertised));
+            case Finding.Unstarted(var members) -> words.of("unstarted", list(members));
+            case Finding.Isolated(var members) -> words.of("isolated", list(members));
+            case Finding.Lagging(String member, long entries) -> words.of("lagging", member, entries);
+            case Finding.FrequentElections(int count) ->
+                words.of("elections", count, HealthHistory.ELECTION_WINDOW.toMinutes());
+            case Finding.ServerCertificate server ->
+                words.of(
+                        "serverCertificate",
+                        time(server.notAfter()),
+                        expired(server.notAfter(), now),
+                        list(server.members()));
+            case Finding.ClientCertificate client ->
+                words.of("clientCertificate", time(client.notAfter()), expired(client.notAfter(), now));
+            case Finding.Unchecked(Finding.Check check, var members) -> words.of("unchecked." + check, list(members));
+        };
+    }
+
+    /** Whether this is only a skipped check on a cluster that is known to have a leader. */
+    boolean isMinorGap() {
+        return severity == Finding.Severity.UNCHECKED
+                && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)
+                        .contains(cause);
+    }
+
+    private static String list(List<String> members) {
+        return String.join(", ", members);
+    }
+
+    private static String time(Instant instant) {
+        return TIME.format(instant.atZone(ZoneId.systemDefault()));
+    }
+
+    private static int expired(Instant notAfter, Instant now) {
+        return notAfter.isBefore(now) ? 1 : 0;
+    }
+
+    private record Words(Finding finding, Texts texts) {
+        FindingText of(String cause, Object... facts) {
+            return new FindingText(
+                    finding instanceof Finding.Lagging lagging ? cause + "-" + lagging.member() : cause,
+                    finding.severity(),
+                    texts.get("health." + cause, facts),
+                    texts.get("health." + cause + ".remedy", facts),
+                    finding instanceof Finding.NearQuota
+                            || (finding instanceof Finding.Alarmed alarmed && alarmed.kind() == Alarm.Kind.NOSPACE));
+        }
+    }
+}

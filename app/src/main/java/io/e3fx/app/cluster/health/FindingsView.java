@@ -1,0 +1,43 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.ui.Banner;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/** One banner per finding. A banner keeps its buttons, and so the focus, while its text changes. */
+final class FindingsView extends VBox {
+
+    private record Row(Banner banner, List<Node> buttons) {}
+
+    private final Function<FindingText, List<Node>> buttons;
+    private final Map<String, Row> rows = new HashMap<>();
+
+    FindingsView(String id, Function<FindingText, List<Node>> buttons) {
+        this.buttons = buttons;
+        setId(id);
+        getStyleClass().add(id);
+    }
+
+    void show(List<FindingText> findings) {
+        rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
+        List<Banner> banners = findings.stream().map(this::banner).toList();
+        if (!getChildren().equals(banners)) {
+            getChildren().setAll(banners);
+        }
+    }
+
+    private Banner banner(FindingText finding) {
+        Row row = rows.computeIfAbsent(finding.cause(), _ -> new Row(new Banner(), buttons.apply(finding)));
+        Banner.Tone tone = switch (finding.severity()) {
+            case CRITICAL -> Banner.Tone.DANGER;
+            case WARNING -> Banner.Tone.WARNING;
+            case UNCHECKED, INFO -> Banner.Tone.INFO;
+        };
+        row.banner().display(tone, finding.title(), finding.remedy(), row.buttons().toArray(Node[]::new));
+        return row.banner();
+    }
+}

@@ -1,0 +1,69 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The data that health checks need from earlier polls.
+ *
+ * @param leaderlessSince when the responding members were first seen without a leader
+ * @param raftTerm the last term that had a leader, or 0 if none was seen
+ * @param elections when new terms with a leader were first seen
+ * @param progress the cluster's Raft index at recent polls, oldest first
+ */
+record HealthHistory(
+        Optional<Instant> leaderlessSince, long raftTerm, List<Instant> elections, List<Progress> progress) {
+
+    static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of());
+    static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
+
+    /** Lag is judged by time, because on a busy cluster members that are polled a moment apart differ by many entries. */
+    private static final Duration MAX_LAG = Duration.ofSeconds(5);
+
+    record Progress(Instant at, long raftIndex) {}
+
+    HealthHistory after(ObservedCluster cluster, Instant now) {
+        List<ObservedMember> connected = cluster.members().stream()
+                .filter(member -> member.observedState().isConnected())
+                .toList();
+        long term = connected.stream()
+                .flatMapToLong(member -> member.raftTerm().stream())
+                .max()
+                .orElse(raftTerm);
+        List<Instant> recent = new ArrayList<>(elections);
+        recent.removeIf(now.minus(ELECTION_WINDOW)::isAfter);
+        if (raftTerm > 0 && term > raftTerm) {
+            recent.add(now);
+        }
+        List<Progress> indexes = new ArrayList<>(progress);
+        cluster.raftIndex().ifPresent(index -> indexes.add(new Progress(now, index)));
+        while (indexes.size() > 1 && isOld(indexes.get(1), now)) {
+            indexes.removeFirst();
+        }
+        boolean isLeaderless = connected.isEmpty() && cluster.upCount() > 0;
+        return new HealthHistory(
+                isLeaderless ? Optional.of(leaderlessSince.orElse(now)) : Optional.empty(),
+                Math.max(term, raftTerm),
+                List.copyOf(recent),
+                List.copyOf(indexes));
+    }
+
+    /** The Raft index that a member must have reached not to count as lagging; empty until there are enough polls. */
+    OptionalLong dueRaftIndex(Instant now) {
+        return progress.stream()
+                .limit(1)
+                .filter(first -> isOld(first, now))
+                .mapToLong(Progress::raftIndex)
+                .findFirst();
+    }
+
+    private static boolean isOld(Progress progress, Instant now) {
+        return !progress.at().plus(MAX_LAG).isAfter(now);
+    }
+}

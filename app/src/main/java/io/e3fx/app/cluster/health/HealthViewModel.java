@@ -1,0 +1,79 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.client.EtcdException.Reason;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** Evaluates each poll of the members. Sends no requests. Confined to the FX thread. */
+public final class HealthViewModel {
+
+    private final KeyspaceSession session;
+    private final Texts texts;
+    private final InstantSource clock;
+    private final ReadOnlyObjectWrapper<List<FindingText>> findings = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
+    private HealthHistory history = HealthHistory.EMPTY;
+
+    /** Starts with the health unknown. */
+    public HealthViewModel(KeyspaceSession session, Texts texts, InstantSource clock) {
+        this.session = session;
+        this.texts = texts;
+        this.clock = clock;
+        accept(ObservedCluster.NOTHING, ConnectionStatus.CONNECTING);
+    }
+
+    /** All findings, the most severe first. */
+    ReadOnlyObjectProperty<List<FindingText>> findingsProperty() {
+        return findings.getReadOnlyProperty();
+    }
+
+    /** The critical findings, except a lost quorum while the banner of the stale connection reports it. */
+    ReadOnlyObjectProperty<List<FindingText>> bannersProperty() {
+        return banners.getReadOnlyProperty();
+    }
+
+    /** The title of the first critical finding. */
+    public Optional<String> criticalProblem() {
+        return banners.get().stream().findFirst().map(FindingText::title);
+    }
+
+    /** Updates the findings from a poll of the members and the current connection status. */
+    public void accept(ObservedCluster cluster, ConnectionStatus status) {
+        Instant now = clock.instant();
+        history = history.after(cluster, now);
+        Map<String, MemberFacts> facts = new HashMap<>();
+        cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
+        List<Finding> found = new Observations(
+                        cluster,
+                        history,
+                        facts,
+                        session.access().tls().flatMap(ConnectionSettings.Tls::clientCertificate),
+                        cluster.upCount() > 0
+                                && status.problem()
+                                        .filter(failure -> failure.is(Reason.NO_QUORUM))
+                                        .isPresent(),
+                        now)
+                .findings();
+        boolean isStale = status.state() == ConnectionStatus.State.STALE;
+        findings.set(found.stream()
+                .map(finding -> FindingText.of(finding, now, texts))
+                .toList());
+        banners.set(found.stream()
+                .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
+                .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
+                .map(finding -> FindingText.of(finding, now, texts))
+                .toList());
+    }
+}

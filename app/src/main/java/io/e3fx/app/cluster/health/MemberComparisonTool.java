@@ -1,0 +1,53 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.members.MemberReads;
+import io.e3fx.icons.Icon;
+import java.util.List;
+
+/** The section that compares one key across members. Confined to the FX thread. */
+public final class MemberComparisonTool implements Tool {
+
+    private static final String ID = "compare";
+
+    /** Compares the selected key. */
+    public static final AppCommand OPEN = new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK);
+
+    public static final List<AppCommand> COMMANDS = List.of(OPEN);
+
+    private final Page page;
+    private final MemberComparisonViewModel model;
+
+    public MemberComparisonTool(Page page, MembersViewModel members, MemberReads reads) {
+        this.page = page;
+        this.model = new MemberComparisonViewModel(
+                reads, members.clusterProperty()::get, page.context().background());
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        panes.addClusterSection(
+                ID,
+                page.text("replicas.title"),
+                new MemberComparisonView(model, page.cluster().session().access()::path, page.context()));
+        commands.on(OPEN, () -> {
+            page.cluster()
+                    .keys()
+                    .selectedProperty()
+                    .get()
+                    .filter(key -> !page.cluster().isDirectory(key))
+                    .ifPresent(model::compare);
+            panes.open(ID);
+        });
+    }
+
+    @Override
+    public void close() {
+        model.setShown(false);
+    }
+}

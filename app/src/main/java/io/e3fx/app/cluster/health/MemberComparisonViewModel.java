@@ -1,0 +1,94 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.cluster.health.KeyComparison.Column;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.MemberReads;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.connection.Polling;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** Each member's copy of one key, refreshed while it is shown. Confined to the FX thread. */
+final class MemberComparisonViewModel {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final int MAX_REFRESHED_BYTES = 64 * 1024;
+
+    private final MemberReads reads;
+    private final Supplier<ObservedCluster> cluster;
+    private final Latest latest;
+    private final ReadOnlyObjectWrapper<Optional<Key>> key = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<List<Column>> columns = new ReadOnlyObjectWrapper<>(List.of());
+    private boolean isShown;
+
+    MemberComparisonViewModel(MemberReads reads, Supplier<ObservedCluster> cluster, Background background) {
+        this.reads = reads;
+        this.cluster = cluster;
+        this.latest = new Latest(background);
+    }
+
+    ReadOnlyObjectProperty<Optional<Key>> keyProperty() {
+        return key.getReadOnlyProperty();
+    }
+
+    ReadOnlyObjectProperty<List<Column>> columnsProperty() {
+        return columns.getReadOnlyProperty();
+    }
+
+    /** Compares this key; the root clears the comparison. */
+    void compare(Key next) {
+        Optional<Key> wanted = Optional.of(next).filter(candidate -> !candidate.isRoot());
+        if (!wanted.equals(key.get())) {
+            columns.set(List.of());
+            key.set(wanted);
+        }
+        read(Duration.ZERO);
+    }
+
+    void setShown(boolean shown) {
+        isShown = shown;
+        read(Duration.ZERO);
+    }
+
+    /** Large values and v2 directories are read only on request. */
+    boolean isRefreshed() {
+        return columns.get().stream()
+                .flatMap(column -> column.read().node().stream())
+                .noneMatch(node ->
+                        node.isDirectory() || node.value().map(Bytes::size).orElse(0) > MAX_REFRESHED_BYTES);
+    }
+
+    private void read(Duration delay) {
+        latest.cancel();
+        if (!isShown || key.get().isEmpty()) {
+            return;
+        }
+        Key wanted = key.get().get();
+        List<ObservedMember> members = cluster.get().members();
+        latest.run(delay, () -> KeyComparison.compare(members, member -> read(member, wanted)), found -> {
+            columns.set(found);
+            if (isRefreshed()) {
+                read(INTERVAL);
+            }
+        });
+    }
+
+    private MemberReads.Replica read(ObservedMember member, Key wanted) throws EtcdException, InterruptedException {
+        if (!member.observedState().isUp()) {
+            throw new ClientException(Reason.UNREACHABLE, member.name());
+        }
+        return Polling.read(() -> reads.read(new Endpoint(member.clientUrl().orElseThrow()), wanted));
+    }
+}

@@ -1,0 +1,267 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.cluster.health.Finding.Check;
+import io.e3fx.app.cluster.health.Finding.Severity;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.MemberRoute;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.connection.Validity;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The inputs of the health checks; {@link #findings} is a pure function of them.
+ *
+ * @param history includes this poll
+ * @param facts by member ID; a member has no entry until it has been probed
+ * @param isQuorumDenied whether the cluster rejects linearizable reads for lack of a quorum
+ */
+record Observations(
+        ObservedCluster cluster,
+        HealthHistory history,
+        Map<String, MemberFacts> facts,
+        Optional<Validity> clientCertificate,
+        boolean isQuorumDenied,
+        Instant now) {
+
+    /** An ordinary election is shorter. */
+    private static final Duration MAX_ELECTION = Duration.ofSeconds(4);
+
+    private static final int FREQUENT_ELECTIONS = 3;
+    private static final double QUOTA_WARNING = 0.8;
+    private static final double QUOTA_CRITICAL = 0.95;
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+    private static final Duration EXPIRY_CRITICAL = Duration.ofDays(7);
+
+    /** The most severe first. Empty only if every check was made and passed. */
+    List<Finding> findings() {
+        return Stream.of(quorum(), alarms(), quota(), members(), lag(), elections(), certificates(), unchecked())
+                .flatMap(Function.identity())
+                .sorted(Comparator.comparing(Finding::severity))
+                .toList();
+    }
+
+    /** Members that this computer cannot reach prove nothing: they may still have a quorum among themselves. */
+    private Stream<Finding> quorum() {
+        Optional<Instant> since = history.leaderlessSince();
+        if (isQuorumDenied
+                || since.filter(start -> !start.plus(MAX_ELECTION).isAfter(now)).isPresent()) {
+            int responding = names(
+                            member -> !member.isLearner() && member.observedState().isUp())
+                    .size();
+            return Stream.of(new Finding.NoQuorum(responding, cluster.voters().size()));
+        }
+        return since.stream().map(_ -> new Finding.Unchecked(Check.LEADER, List.of()));
+    }
+
+    private Stream<Finding> alarms() {
+        return Stream.of(Alarm.Kind.values())
+                .flatMap(kind -> about(alarmed(kind), members -> new Finding.Alarmed(kind, members)));
+    }
+
+    /** A member that is cut off may report an alarm that was disarmed since. */
+    private List<String> alarmed(Alarm.Kind kind) {
+        boolean hasLeader = !names(member -> member.observedState().isConnected()).isEmpty();
+        return cluster.members().stream()
+                .filter(member -> !hasLeader || member.observedState().isConnected())
+                .flatMap(member -> member.status().stream())
+                .flatMap(status -> status.alarms().stream())
+                .filter(alarm -> alarm.kind() == kind)
+                .map(alarm -> names(member -> member.id().equals(alarm.memberId())).stream()
+                        .findFirst()
+                        .orElse(alarm.memberId()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Stream<Finding> quota() {
+        if (!alarmed(Alarm.Kind.NOSPACE).isEmpty()) {
+            return Stream.empty();
+        }
+        return cluster.members().stream()
+                .filter(member -> usage(member) >= QUOTA_WARNING)
+                .max(Comparator.comparingDouble(this::usage))
+                .stream()
+                .map(member -> new Finding.NearQuota(
+                        member.name(),
+                        member.dbSizeBytes().orElseThrow(),
+                        member.dbSizeInUseBytes().orElseThrow(),
+                        quotaBytes(member).orElseThrow(),
+                        usage(member) >= QUOTA_CRITICAL ? Severity.CRITICAL : Severity.WARNING));
+    }
+
+    private double usage(ObservedMember member) {
+        return quotaBytes(member)
+                .map(quota -> (double) member.dbSizeBytes().orElse(0) / quota)
+                .orElse(0.0);
+    }
+
+    private Optional<Long> quotaBytes(ObservedMember member) {
+        return facts(member)
+                .flatMap(known -> known.quotaBytes().stream().boxed().findFirst());
+    }
+
+    private Stream<Finding> members() {
+        return Stream.of(
+                        about(names(member -> member.observedState() == ObservedState.DOWN), Finding.Down::new),
+                        about(names(Observations::isUnresponsive), Finding.Unresponsive::new),
+                        Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
+                        enteredOnly(),
+                        about(names(member -> member.observedState() == ObservedState.ISOLATED), Finding.Isolated::new),
+                        about(names(member -> member.observedState() == ObservedState.UNSTARTED), Finding.Unstarted::new))
+                .flatMap(Function.identity());
+    }
+
+    private static boolean isUnresponsive(ObservedMember member) {
+        return member.observedState() == ObservedState.UNREACHABLE
+                && member.clientUrl().isPresent()
+                && member.route().kind() == MemberRoute.Kind.ADVERTISED;
+    }
+
+    private Stream<Finding> unreachable(MemberRoute.Kind route) {
+        Predicate<ObservedMember> applies = member -> member.observedState() == ObservedState.UNREACHABLE
+                && !isUnresponsive(member)
+                && member.route().kind() == route;
+        boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
+                        || !member.route().report().isRunning()))
+                .isEmpty();
+        return about(
+                names(applies), members -> new Finding.Unreachable(members, route, advertised(applies), areRunning));
+    }
+
+    private Stream<Finding> enteredOnly() {
+        Predicate<ObservedMember> applies =
+                member -> member.observedState().isUp() && member.route().kind() == MemberRoute.Kind.ENTERED;
+        return about(
+                names(applies),
+                members -> new Finding.EnteredOnly(
+                        members, urls(applies, member -> member.clientUrl().stream()), advertised(applies)));
+    }
+
+    private List<String> advertised(Predicate<ObservedMember> condition) {
+        return urls(condition, member -> member.route().advertised().stream());
+    }
+
+    private List<String> urls(Predicate<ObservedMember> condition, Function<ObservedMember, Stream<URI>> urls) {
+        return cluster.members().stream()
+                .filter(condition)
+                .flatMap(urls)
+                .map(URI::toString)
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Finding> lag() {
+        long due = Math.min(
+                history.dueRaftIndex(now).orElse(0), cluster.raftIndex().orElse(0));
+        return cluster.members().stream()
+                .filter(member ->
+                        member.observedState().isConnected() && member.raftIndex().orElse(due) < due)
+                .map(member ->
+                        new Finding.Lagging(member.name(), cluster.lag(member).orElseThrow()));
+    }
+
+    private Stream<Finding> elections() {
+        int count = history.elections().size();
+        return count < FREQUENT_ELECTIONS ? Stream.empty() : Stream.of(new Finding.FrequentElections(count));
+    }
+
+    private Stream<Finding> certificates() {
+        Predicate<ObservedMember> expires =
+                member -> certificate(member).flatMap(this::urgency).isPresent();
+        List<Validity> expiring = cluster.members().stream()
+                .filter(expires)
+                .flatMap(member -> certificate(member).stream())
+                .toList();
+        Stream<Finding> server = about(
+                names(expires),
+                members -> new Finding.ServerCertificate(
+                        members,
+                        Collections.min(
+                                expiring.stream().map(Validity::notAfter).toList()),
+                        Collections.min(expiring.stream()
+                                .flatMap(validity -> urgency(validity).stream())
+                                .toList())));
+        Stream<Finding> client = clientCertificate.stream()
+                .flatMap(validity -> urgency(validity).stream()
+                        .map(severity -> new Finding.ClientCertificate(validity.notAfter(), severity)));
+        return Stream.concat(server, client);
+    }
+
+    /** The thresholds shrink with the lifetime, so that certificates that are renewed daily are not always reported. */
+    private Optional<Severity> urgency(Validity validity) {
+        Duration lifetime = Duration.between(validity.notBefore(), validity.notAfter());
+        Duration left = Duration.between(now, validity.notAfter());
+        if (left.compareTo(EXPIRY_CRITICAL) <= 0 && left.compareTo(lifetime.dividedBy(10)) <= 0) {
+            return Optional.of(Severity.CRITICAL);
+        }
+        boolean isNear = left.compareTo(EXPIRY_WARNING) <= 0 && left.compareTo(lifetime.dividedBy(5)) <= 0;
+        return isNear ? Optional.of(Severity.WARNING) : Optional.empty();
+    }
+
+    private Stream<Finding> unchecked() {
+        if (cluster.upCount() == 0) {
+            return Stream.of(new Finding.Unchecked(Check.MEMBERS, List.of()));
+        }
+        return Stream.of(
+                        unchecked(Check.STATUS, member -> member.status().isEmpty()),
+                        unchecked(
+                                Check.LAG,
+                                member -> member.raftIndex().isEmpty()
+                                        && cluster.members().size() > 1),
+                        unchecked(Check.PENDING, member -> facts(member).isEmpty()),
+                        unchecked(
+                                Check.QUOTA,
+                                member -> facts(member).isPresent()
+                                        && member.status().isPresent()
+                                        && quotaBytes(member).isEmpty()),
+                        unchecked(
+                                Check.CERTIFICATE,
+                                member -> facts(member).isPresent()
+                                        && isSecure(member)
+                                        && certificate(member).isEmpty()))
+                .flatMap(Function.identity());
+    }
+
+    private Stream<Finding> unchecked(Check check, Predicate<ObservedMember> isUnknown) {
+        return about(
+                names(isUnknown.and(member -> member.observedState().isUp())),
+                members -> new Finding.Unchecked(check, members));
+    }
+
+    private static boolean isSecure(ObservedMember member) {
+        return member.clientUrl().filter(url -> "https".equals(url.getScheme())).isPresent();
+    }
+
+    private Optional<Validity> certificate(ObservedMember member) {
+        return facts(member).flatMap(MemberFacts::certificate);
+    }
+
+    private Optional<MemberFacts> facts(ObservedMember member) {
+        return Optional.ofNullable(facts.get(member.id()));
+    }
+
+    private List<String> names(Predicate<ObservedMember> condition) {
+        return cluster.members().stream()
+                .filter(condition)
+                .map(ObservedMember::name)
+                .toList();
+    }
+
+    private static Stream<Finding> about(List<String> members, Function<List<String>, Finding> finding) {
+        return members.isEmpty() ? Stream.empty() : Stream.of(finding.apply(members));
+    }
+}

@@ -1,0 +1,65 @@
+package io.e3fx.app.cluster.health;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+
+/**
+ * The health findings and the topology. The findings have a fixed size, so a new one cannot move a Kill button under
+ * the pointer.
+ */
+final class OverviewView extends BorderPane {
+
+    private static final double MIN_WIDTH_SIDE_BY_SIDE = 1100;
+
+    private final Texts texts;
+    private final Label verdict = Nodes.label("", "health-verdict");
+    private final Label explanation = Nodes.paragraph("", "remark");
+    private final VBox summary = new VBox(verdict, explanation);
+
+    OverviewView(HealthViewModel health, FindingsView findings, Node topology, Texts texts) {
+        this.texts = texts;
+        verdict.setId("health-verdict");
+        verdict.setGraphic(new IconView(Icon.CHECK));
+        summary.getStyleClass().add("health-summary");
+        VBox column = new VBox(Nodes.label(texts.get("health.title"), "section-title"), summary, findings);
+        column.getStyleClass().add("health-column");
+        ScrollPane scroll = new ScrollPane(column);
+        scroll.setFitToWidth(true);
+        scroll.getStyleClass().addAll("edge-to-edge", "health");
+        setMinSize(0, 0);
+        setCenter(topology);
+        widthProperty()
+                .map(width -> width.doubleValue() > 0 && width.doubleValue() < MIN_WIDTH_SIDE_BY_SIDE)
+                .subscribe(isNarrow -> {
+                    // Re-add the children so that the findings come first in the Tab order.
+                    setCenter(null);
+                    setLeft(null);
+                    setTop(isNarrow ? scroll : null);
+                    setLeft(isNarrow ? null : scroll);
+                    setCenter(topology);
+                });
+        health.findingsProperty().subscribe(all -> {
+            summarize(all);
+            findings.show(all);
+        });
+    }
+
+    private void summarize(List<FindingText> all) {
+        List<FindingText> findings = all.stream()
+                .filter(finding -> finding.severity() != Finding.Severity.INFO)
+                .toList();
+        String text = findings.isEmpty() ? "health.healthy" : "health.noProblems";
+        verdict.setText(texts.get(text));
+        explanation.setText(texts.get(text + ".sentence"));
+        Nodes.style(summary, "healthy", findings.isEmpty());
+        Nodes.show(summary, findings.stream().allMatch(FindingText::isMinorGap));
+    }
+}

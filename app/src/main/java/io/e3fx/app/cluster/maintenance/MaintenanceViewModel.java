@@ -1,0 +1,395 @@
+package io.e3fx.app.cluster.maintenance;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Overview;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.maintenance.MaintenanceMembers;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.text.Sizes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+
+/** Polls the members' database status and runs one maintenance operation at a time. Confined to the FX thread. */
+public final class MaintenanceViewModel implements AutoCloseable {
+
+    public enum Action {
+        RECLAIM,
+        COMPACT,
+        DEFRAGMENT,
+        SNAPSHOT,
+        MOVE_LEADER,
+        DISARM;
+
+        /** Whether the operation leaves the cluster unchanged. */
+        public boolean isRead() {
+            return this == SNAPSHOT;
+        }
+
+        /** Whether the operation runs in steps and can be cancelled between them. */
+        boolean hasSteps() {
+            return this == SNAPSHOT || this == DEFRAGMENT || this == RECLAIM;
+        }
+    }
+
+    /**
+     * The progress of the running operation. Immutable.
+     *
+     * @param member the member being processed; empty if unknown
+     * @param share the completed fraction, from 0 to 1
+     * @param isCancelling whether cancellation was requested
+     */
+    public record Progress(Action action, String member, double share, boolean isCancelling) {}
+
+    private interface Operation {
+        Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException;
+    }
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final int NOT_IMPLEMENTED = 501;
+
+    private final ClusterMaintenance maintenance;
+    private final Supplier<ObservedCluster> cluster;
+    private final Background background;
+    private final Texts texts;
+    private final FailureMessages failureMessages;
+    private final ReadOnlyObjectWrapper<Overview> overview = new ReadOnlyObjectWrapper<>(Overview.NOTHING);
+    private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyStringWrapper outcome = new ReadOnlyStringWrapper("");
+    private boolean isWatched;
+    private boolean isPolling;
+    private volatile boolean isEnded;
+
+    /**
+     * Creates the model without starting to poll.
+     *
+     * @param cluster supplies the latest state of the members
+     */
+    public MaintenanceViewModel(
+            ClusterMaintenance maintenance,
+            Supplier<ObservedCluster> cluster,
+            Background background,
+            Texts texts,
+            FailureMessages failureMessages) {
+        this.maintenance = maintenance;
+        this.cluster = cluster;
+        this.background = background;
+        this.texts = texts;
+        this.failureMessages = failureMessages;
+    }
+
+    /** The status that the members last reported. */
+    public ReadOnlyObjectProperty<Overview> overviewProperty() {
+        return overview.getReadOnlyProperty();
+    }
+
+    /** The progress of the running operation, if any. */
+    public ReadOnlyObjectProperty<Optional<Progress>> progressProperty() {
+        return progress.getReadOnlyProperty();
+    }
+
+    /** Describes the result of the last operation; empty before the first one and while one is running. */
+    public ReadOnlyStringProperty outcomeProperty() {
+        return outcome.getReadOnlyProperty();
+    }
+
+    /** Starts or stops polling the members. */
+    public void watch(boolean isWanted) {
+        isWatched = isWanted;
+        if (isWanted && !isPolling) {
+            poll();
+        }
+    }
+
+    private void poll() {
+        isPolling = true;
+        ObservedCluster now = cluster.get();
+        background.poll(
+                () -> maintenance.readOverview(now),
+                () -> background.mailbox().postAfter(POLL_INTERVAL, this::pollAgain),
+                overview::set,
+                _ -> {});
+    }
+
+    void refresh(Runnable then) {
+        ObservedCluster now = cluster.get();
+        background.run(() -> maintenance.readOverview(now), result -> {
+            overview.set(result);
+            then.run();
+        });
+    }
+
+    private void pollAgain() {
+        isPolling = false;
+        watch(isWatched);
+    }
+
+    /** Whether the operation's preconditions hold and no other operation is running. */
+    public boolean isPossible(Action action) {
+        if (progress.get().isPresent()) {
+            return false;
+        }
+        return switch (action) {
+            case RECLAIM -> newestIndex() > 0 && !overview.get().isRejected();
+            case COMPACT, DEFRAGMENT ->
+                overview.get().hasStatus() && !members().ready().isEmpty();
+            case SNAPSHOT ->
+                overview.get().hasStatus() && !members().snapshotSources(false).isEmpty();
+            case MOVE_LEADER -> overview.get().hasStatus() && !leaderCandidates().isEmpty();
+            case DISARM -> !overview.get().alarms().isEmpty();
+        };
+    }
+
+    /** The members that leadership can be transferred to. */
+    public List<ObservedMember> leaderCandidates() {
+        return members().leaderCandidates();
+    }
+
+    private MaintenanceMembers members() {
+        return new MaintenanceMembers(cluster.get());
+    }
+
+    /** Names the members that the action will skip, or says that a snapshot may be stale; empty if neither applies. */
+    String caveat(Action action) {
+        MaintenanceMembers members = members();
+        String skipped = skipped(members.skipped());
+        return switch (action) {
+            case RECLAIM ->
+                members.missingVoters().isEmpty()
+                        ? skipped
+                        : texts.join(
+                                texts.get("maintenance.missing", withReasons(members.missingVoters())),
+                                texts.get("maintenance.RECLAIM.unreachable"));
+            case DEFRAGMENT, MOVE_LEADER -> skipped;
+            case SNAPSHOT -> members.ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped;
+            case COMPACT, DISARM -> "";
+        };
+    }
+
+    /** Whether all voters are available, as reclaiming space requires. */
+    boolean hasAllVoters() {
+        return members().missingVoters().isEmpty();
+    }
+
+    private String skipped(List<ObservedMember> skipped) {
+        return skipped.isEmpty() ? "" : texts.get("maintenance.skipped", withReasons(skipped));
+    }
+
+    private String withReasons(List<ObservedMember> members) {
+        return members.stream()
+                .map(member -> texts.get("maintenance.skipped.member", member.name(), role(member)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The member's role, or why it has none. */
+    String role(ObservedMember member) {
+        return texts.get(
+                switch (member.observedState()) {
+                    case LEADER -> "role.leader";
+                    case FOLLOWER -> member.isLearner() ? "role.learner" : "role.follower";
+                    case UNTOLD -> member.isLearner() ? "role.learner" : "role.untold";
+                    case LEADERLESS -> "role.leaderless";
+                    case ISOLATED -> "role.isolated";
+                    case DOWN -> "role.down";
+                    case UNREACHABLE -> "role.unreachable";
+                    case UNSTARTED -> "role.unstarted";
+                });
+    }
+
+    /** The latest revision, which is the upper limit for compaction. */
+    public long newestIndex() {
+        return cluster.get().etcdIndex().orElse(0);
+    }
+
+    /** Discards the key history before this revision. */
+    public void compact(long index) {
+        start(
+                Action.COMPACT,
+                _ -> maintenance.compact(index),
+                () -> texts.get("maintenance.COMPACT.done", Texts.number(index)));
+    }
+
+    /** Compacts to this revision, defragments each member and disarms NOSPACE. */
+    public void reclaim(long revision) {
+        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
+        ObservedCluster members = cluster.get();
+        start(
+                Action.RECLAIM,
+                monitor -> maintenance.reclaim(members, revision, done, monitor),
+                () -> done.isEmpty()
+                        ? ""
+                        : texts.get(
+                                "maintenance.RECLAIM.done",
+                                Texts.number(revision),
+                                done.stream().map(this::sizes).collect(Collectors.joining(" "))));
+    }
+
+    /** Defragments the voters that are connected to the leader. */
+    public void defragment() {
+        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
+        ObservedCluster members = cluster.get();
+        start(
+                Action.DEFRAGMENT,
+                monitor -> maintenance.defragment(members, done, monitor),
+                () -> done.stream().map(this::sizes).collect(Collectors.joining("   ")));
+    }
+
+    /** Saves the database in a file. */
+    public void snapshot(Path file) {
+        ObservedCluster members = cluster.get();
+        start(Action.SNAPSHOT, monitor -> maintenance.snapshot(members, file, monitor), () -> "");
+    }
+
+    /** Transfers leadership to this member. */
+    public void moveLeader(ObservedMember next) {
+        ObservedCluster members = cluster.get();
+        start(
+                Action.MOVE_LEADER,
+                _ -> maintenance.moveLeader(members, next),
+                () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
+    }
+
+    /** Disarms all active alarms. */
+    public void disarm() {
+        var alarms = overview.get().alarms();
+        start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
+    }
+
+    /** Cancels the operation after its current step. */
+    public void cancel() {
+        isEnded = true;
+        progress.set(progress.get().map(now -> new Progress(now.action(), now.member(), now.share(), true)));
+    }
+
+    @Override
+    public void close() {
+        isWatched = false;
+        isEnded = true;
+    }
+
+    /**
+     * Starts an operation.
+     *
+     * @param done describes what was completed, even if the operation stopped early
+     */
+    private void start(Action action, Operation work, Supplier<String> done) {
+        isEnded = false;
+        outcome.set("");
+        progress.set(Optional.of(new Progress(action, "", 0, false)));
+        FxBatch<Progress> steps = FxBatch.throttled(background.mailbox(), updates -> {
+            if (progress.get().isPresent()) {
+                progress.set(Optional.of(updates.getLast()));
+            }
+        });
+        List<ObservedMember> skipped = action.hasSteps() ? members().skipped() : List.of();
+        var _ = background.request(
+                () -> work.run(new Steps(action, steps)),
+                result -> finish(describe(action, result, done, skipped)),
+                failure -> finish(
+                        failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
+                                ? texts.get("maintenance.none")
+                                : failureMessages.apply(failure) + partly(action, done)));
+    }
+
+    private void finish(String report) {
+        progress.set(Optional.empty());
+        outcome.set(report);
+        refresh(() -> {});
+    }
+
+    private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
+        // Without quorum, a snapshot comes from a member that is not ready.
+        String skipped = skipped(notReady.stream()
+                .filter(member -> !(result instanceof Outcome.Saved saved
+                        && saved.member().equals(member.name())))
+                .toList());
+        return switch (result) {
+            case Outcome.Done _ -> texts.join(done.get(), skipped);
+            case Outcome.Saved(Path file, String member, long revision, boolean isCurrent) ->
+                texts.join(
+                        texts.get(
+                                isCurrent ? "maintenance.SNAPSHOT.done" : "maintenance.SNAPSHOT.unconfirmed",
+                                file,
+                                member,
+                                Texts.number(revision)),
+                        skipped);
+            case Outcome.Outdated(String member, long revision, long clusterRevision) ->
+                texts.get(
+                        "maintenance.SNAPSHOT.outdated", member, Texts.number(revision), Texts.number(clusterRevision));
+            case Outcome.Corrupt(String member, String details) ->
+                texts.get("maintenance.SNAPSHOT.corrupt", member, details);
+            case Outcome.Cancelled _ -> texts.get("maintenance.ended") + partly(action, done);
+
+            case Outcome.NotWritten(String details) -> texts.get("maintenance.notWritten", details);
+            case Outcome.Unreachable(List<ObservedMember> members) ->
+                texts.join(
+                        texts.get("maintenance.notDone"),
+                        texts.get("maintenance.missing", withReasons(members)),
+                        action == Action.RECLAIM ? texts.get("maintenance.RECLAIM.unreachable") : "");
+            case Outcome.OverQuota(String member, long bytes, long quotaBytes) ->
+                texts.join(
+                        texts.get("maintenance.RECLAIM.overQuota", member, Sizes.text(bytes), Sizes.text(quotaBytes)),
+                        done.get(),
+                        skipped);
+            case Outcome.Disarmed(boolean isQuotaKnown) ->
+                texts.join(
+                        texts.get(
+                                isQuotaKnown
+                                        ? "maintenance.RECLAIM.disarmed"
+                                        : "maintenance.RECLAIM.disarmedUnchecked"),
+                        done.get(),
+                        skipped);
+        };
+    }
+
+    /** Describes the members that were defragmented before the operation stopped. */
+    private static String partly(Action action, Supplier<String> done) {
+        return action == Action.DEFRAGMENT || action == Action.RECLAIM ? "   " + done.get() : "";
+    }
+
+    private String sizes(Defragmented member) {
+        return texts.get(
+                "maintenance.DEFRAGMENT.done",
+                member.member(),
+                Sizes.text(member.bytesBefore()),
+                Sizes.text(member.bytesAfter()));
+    }
+
+    /** Forwards progress to the FX thread. */
+    private final class Steps implements ClusterMaintenance.Monitor {
+        private final Action action;
+        private final FxBatch<Progress> updates;
+
+        Steps(Action action, FxBatch<Progress> updates) {
+            this.action = action;
+            this.updates = updates;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return isEnded;
+        }
+
+        @Override
+        public void at(String member, double share) {
+            updates.add(new Progress(action, member, share, isEnded));
+        }
+    }
+}

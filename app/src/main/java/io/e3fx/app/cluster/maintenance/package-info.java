@@ -1,0 +1,5 @@
+/** The Maintenance section: compaction, defragmentation, alarms and snapshots. */
+@NullMarked
+package io.e3fx.app.cluster.maintenance;
+
+import org.jspecify.annotations.NullMarked;

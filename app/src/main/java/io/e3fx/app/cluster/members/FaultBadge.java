@@ -1,0 +1,55 @@
+package io.e3fx.app.cluster.members;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+
+/** The injected faults of one member, each with a countdown, and the button that heals them. Hidden without any. */
+final class FaultBadge extends HBox {
+
+    private final Texts texts;
+    private final Label text = Nodes.label("");
+    private final Button heal;
+    private String member = "";
+
+    FaultBadge(Consumer<String> healMember, Texts texts) {
+        this.texts = texts;
+        heal = Nodes.button(Icon.LINK, texts.get("member.HEAL"), () -> healMember.accept(member), Styles.SMALL);
+        heal.setMinWidth(USE_PREF_SIZE);
+        getStyleClass().add("fault-badge");
+        getChildren().addAll(text, Nodes.spacer(), heal);
+    }
+
+    void show(List<InjectedFault> faults, Instant now) {
+        Nodes.show(this, !faults.isEmpty());
+        if (!faults.isEmpty()) {
+            member = faults.getFirst().member();
+            heal.setId("heal-" + member);
+            heal.setAccessibleText(texts.get("fault.heal", member));
+            text.setText(faults.stream()
+                    .map(fault -> texts.get(
+                            "fault.countdown",
+                            name(fault, texts),
+                            Durations.text(Duration.between(now, fault.endsAt()))))
+                    .collect(Collectors.joining("\n")));
+        }
+    }
+
+    static String name(InjectedFault fault, Texts texts) {
+        String name = switch (fault.kind()) {
+            case PARTITION -> texts.get("fault.partition");
+            case DELAY -> texts.get("fault.delay", fault.delay().toMillis());
+        };
+        return fault.isOneWay() ? texts.get("fault.oneWay", name) : name;
+    }
+}

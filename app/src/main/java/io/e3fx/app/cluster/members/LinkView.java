@@ -1,0 +1,52 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import javafx.geometry.Point2D;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
+import javafx.scene.shape.QuadCurve;
+
+/** The nodes of a link: its curve, and on it either a label or a fault that is confined to this link. */
+record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
+
+    static LinkView create(Consumer<String> heal, Texts texts) {
+        QuadCurve curve = new QuadCurve();
+        curve.getStyleClass().add("member-link");
+        curve.setManaged(false);
+        return new LinkView(curve, Nodes.label("", "link-label"), new FaultBadge(heal, texts));
+    }
+
+    void show(MemberLink link, String from, String to, Texts texts, Instant now) {
+        for (MemberLink.State state : MemberLink.State.values()) {
+            Nodes.style(curve, state.name().toLowerCase(Locale.ROOT), state == link.state());
+        }
+        badge.show(
+                link.fault().filter(fault -> !fault.peerIds().isEmpty()).stream()
+                        .toList(),
+                now);
+        String lag = link.lag().isPresent() ? texts.get("link.lag", link.lag().getAsLong()) : "";
+        label.setText(link.fault().map(fault -> FaultBadge.name(fault, texts)).orElse(lag));
+        label.setAccessibleText(texts.get("link.accessible", from, to, label.getText()));
+        Nodes.style(label, "faulty", link.fault().isPresent());
+        Nodes.show(label, !badge.isVisible() && !label.getText().isEmpty());
+    }
+
+    void layOut(Point2D start, Point2D control, Point2D end) {
+        curve.setStartX(start.getX());
+        curve.setStartY(start.getY());
+        curve.setControlX(control.getX());
+        curve.setControlY(control.getY());
+        curve.setEndX(end.getX());
+        curve.setEndY(end.getY());
+        Point2D middle = start.midpoint(end).midpoint(control);
+        for (Region tag : List.of(label, badge)) {
+            tag.autosize();
+            tag.relocate(Math.rint(middle.getX() - tag.getWidth() / 2), Math.rint(middle.getY() - tag.getHeight() / 2));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import java.util.List;
+import java.util.Optional;
+
+/** Operations on the members of a local cluster. Confined to the FX thread; never blocks. */
+public interface MemberActions {
+
+    /** The state of the member's process; empty unless the member is local. */
+    Optional<ProcessState> process(String member);
+
+    /** Why the member's process crashed or failed to start, with the path of its log; empty if it has not failed. */
+    Optional<String> failure(String member);
+
+    /** The injected faults that were last seen on the local members. Poll it: a call may start a refresh. */
+    default List<InjectedFault> faults() {
+        return List.of();
+    }
+
+    /** Executes a command in the background, and shows the error if it fails. */
+    void execute(ClusterCommand command);
+
+    /** Whether a command is still running. Not observable, so poll it. */
+    boolean isBusy();
+
+    void stop();
+
+    /** Whether the cluster is local and no member is known to be running. Not observable, so poll it. */
+    boolean isStopped();
+
+    /** Returns no-op actions, for a remote cluster. */
+    static MemberActions none() {
+        return new MemberActions() {
+            @Override
+            public Optional<ProcessState> process(String member) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Optional<String> failure(String member) {
+                return Optional.empty();
+            }
+
+            @Override
+            public void execute(ClusterCommand command) {}
+
+            @Override
+            public boolean isBusy() {
+                return false;
+            }
+
+            @Override
+            public void stop() {}
+
+            @Override
+            public boolean isStopped() {
+                return false;
+            }
+        };
+    }
+}

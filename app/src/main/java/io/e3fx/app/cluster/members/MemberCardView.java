@@ -1,0 +1,191 @@
+package io.e3fx.app.cluster.members;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
+import javafx.scene.AccessibleRole;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** A member's card: its role as icon, text and colour, its address and indexes, and buttons if it is local. */
+final class MemberCardView extends VBox {
+
+    private static final String NOTHING = "\u2013";
+
+    private final String memberName;
+    private final Texts texts;
+    private final InstantSource clock;
+    private final IconView icon = new IconView(Icon.MORE);
+    private final StackPane glyph = new StackPane(icon);
+    private final Label name = Nodes.label("", "member-name");
+    private final Label role = Nodes.label("", "role");
+    private final Label url = Nodes.label("", "member-url");
+    private final Button copy;
+    private final Button start;
+    private final Button stop;
+    private final Button kill;
+    private final Button wipe;
+    private final MemberMenu menu;
+    private final Label failure = Nodes.label("", "member-failure");
+    private final HBox stats;
+    private final Label term = Nodes.label(NOTHING, "stat-value");
+    private final Label raftIndex = Nodes.label(NOTHING, "stat-value");
+    private final FaultBadge faults;
+    private final Label lag = Nodes.label(NOTHING, "stat-value");
+    private final Label etcdIndex = Nodes.label(NOTHING, "stat-value");
+    private final Label latency = Nodes.label(NOTHING, "stat-value");
+
+    MemberCardView(String memberName, MemberMenu menu, Consumer<String> copyUrl, Texts texts, InstantSource clock) {
+
+        this.memberName = memberName;
+        this.menu = menu;
+        this.texts = texts;
+        this.clock = clock;
+        getStyleClass().add("member-card");
+        setAccessibleRole(AccessibleRole.PARENT);
+        name.setText(memberName);
+        glyph.getStyleClass().add("member-glyph");
+        copy = Nodes.iconButton(
+                Icon.COPY, texts.get("member.copy", memberName), () -> copyUrl.accept(url.getText()), Styles.SMALL);
+        start = Nodes.iconButton(
+                Icon.START,
+                texts.get("member.start", memberName),
+                () -> menu.run(MemberCommand.START),
+                Styles.SMALL,
+                Styles.SUCCESS);
+        stop = Nodes.iconButton(
+                Icon.STOP, texts.get("member.stop", memberName), () -> menu.run(MemberCommand.STOP), Styles.SMALL);
+        kill = Nodes.iconButton(
+                Icon.KILL,
+                texts.get("member.kill", memberName),
+                () -> menu.run(MemberCommand.KILL),
+                Styles.SMALL,
+                Styles.DANGER);
+        wipe = Nodes.button(
+                Icon.REFRESH,
+                texts.get("member.WIPE"),
+                () -> menu.run(MemberCommand.WIPE),
+                Styles.SMALL,
+                Styles.DANGER);
+        wipe.setTooltip(new Tooltip(texts.get("member.WIPE.remark")));
+        wipe.setId("wipe-" + memberName);
+        failure.setWrapText(true);
+        Tooltip whole = new Tooltip();
+        whole.textProperty().bind(failure.textProperty());
+        failure.setTooltip(whole);
+        failure.setId("failure-" + memberName);
+        start.setId("start-" + memberName);
+        stop.setId("stop-" + memberName);
+        kill.setId("kill-" + memberName);
+        List.of(stop, kill).forEach(Nodes::ignoreDoubleClicks);
+        role.setMinWidth(USE_PREF_SIZE);
+        HBox title = new HBox(name, role, Nodes.spacer(), start, stop, kill);
+        title.setAlignment(Pos.CENTER_LEFT);
+        title.getStyleClass().add("member-title");
+        HBox address = new HBox(url, copy, Nodes.spacer(), menu);
+        address.setAlignment(Pos.CENTER_LEFT);
+        address.getStyleClass().add("member-address");
+        VBox words = new VBox(title, address);
+        HBox.setHgrow(words, Priority.ALWAYS);
+        HBox head = new HBox(glyph, words);
+        head.setAlignment(Pos.CENTER_LEFT);
+        head.getStyleClass().add("member-head");
+        stats = new HBox(
+                stat("member.term", term),
+                stat("member.raftIndex", raftIndex),
+                stat("member.lag", lag),
+                stat("member.etcdIndex", etcdIndex),
+                stat("member.latency", latency));
+        stats.getStyleClass().add("member-stats");
+        faults = new FaultBadge(
+                _ -> {
+                    // The Heal button disappears, and the focus would move to the next member's Stop button.
+                    menu.requestFocus();
+                    menu.run(MemberCommand.HEAL);
+                },
+                texts);
+        getChildren().addAll(head, stats, failure, wipe, faults);
+        setFocusTraversable(false);
+    }
+
+    String memberName() {
+        return memberName;
+    }
+
+    void show(MembersViewModel.Card card, OptionalLong lagEntries, List<InjectedFault> injected) {
+        ObservedMember member = card.member();
+        MemberAppearance appearance = MemberAppearance.of(card, texts, clock.instant());
+        appearance.style(this);
+        icon.show(appearance.icon());
+        role.setText(appearance.word());
+        url.setText(member.clientUrl().map(Object::toString).orElse(NOTHING));
+        copy.setDisable(member.clientUrl().isEmpty());
+        term.setText(text(member.raftTerm()));
+        raftIndex.setText(text(member.raftIndex()));
+        lag.setText(text(lagEntries));
+        faults.show(injected, clock.instant());
+        etcdIndex.setText(text(member.etcdIndex()));
+        latency.setText(member.latency().map(MemberCardView::millis).orElse(NOTHING));
+        failure.setText(card.failure().orElse(""));
+        Nodes.show(failure, card.failure().isPresent());
+        Nodes.show(stats, card.failure().isEmpty());
+        showButtons(card);
+        setAccessibleText(texts.get("member.accessible", memberName, appearance.word(), url.getText()));
+    }
+
+    private void showButtons(MembersViewModel.Card card) {
+        boolean isLocal = card.process().isPresent();
+        List<MemberCommand> possible =
+                MemberCommand.possible(card.process(), card.member().observedState());
+        Nodes.show(menu, isLocal);
+        menu.show(possible);
+        // Each button keeps its place, so that none appears under the pointer that has just clicked another.
+        List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocal));
+        enable(start, possible.contains(MemberCommand.START));
+        enable(stop, possible.contains(MemberCommand.STOP));
+        enable(kill, possible.contains(MemberCommand.KILL));
+        enable(wipe, card.failure().isPresent());
+        Nodes.show(wipe, card.failure().isPresent());
+    }
+
+    /** JavaFX would pass the focus of a disabled button to the next one, which may be Kill. */
+    private void enable(Button button, boolean isEnabled) {
+        if (!isEnabled
+                && button.getScene() != null
+                && button.equals(button.getScene().getFocusOwner())) {
+            menu.requestFocus();
+        }
+        button.setDisable(!isEnabled);
+    }
+
+    private VBox stat(String name, Label value) {
+        value.setId(name.replace('.', '-') + "-" + memberName.toLowerCase(Locale.ROOT));
+        VBox stat = new VBox(value, Nodes.label(texts.get(name), "stat-name"));
+        stat.getStyleClass().add("stat");
+        HBox.setHgrow(stat, Priority.ALWAYS);
+        return stat;
+    }
+
+    private static String text(OptionalLong number) {
+        return number.isPresent() ? Texts.number(number.getAsLong()) : NOTHING;
+    }
+
+    private static String millis(Duration duration) {
+        return duration.toMillis() < 1 ? "< 1 ms" : duration.toMillis() + " ms";
+    }
+}

@@ -1,0 +1,43 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The commands for a local member, matching those of the command line. */
+enum MemberCommand {
+    START,
+    LEAD,
+    STOP,
+    KILL,
+    PAUSE,
+    RESUME,
+    ISOLATE,
+    SLOW,
+    HEAL,
+    LOG,
+    WIPE,
+    REMOVE;
+
+    private static final List<MemberCommand> ALWAYS = List.of(LOG, WIPE, REMOVE);
+
+    /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
+    static List<MemberCommand> possible(Optional<ProcessState> process, ObservedMember.ObservedState observedState) {
+        if (process.isEmpty()) {
+            return List.of();
+        }
+        List<MemberCommand> now = switch (process.get()) {
+            case ProcessState.Stopped _, ProcessState.Failed _ -> List.of(START);
+            case ProcessState.Starting _ -> List.of(STOP, KILL);
+            case ProcessState.Running _ ->
+                observedState == ObservedMember.ObservedState.FOLLOWER
+                        ? List.of(LEAD, STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL)
+                        : List.of(STOP, KILL, PAUSE, ISOLATE, SLOW, HEAL);
+            case ProcessState.Paused _ -> List.of(RESUME, STOP, KILL);
+            case ProcessState.Stopping _ -> List.of();
+        };
+        return Stream.concat(now.stream(), ALWAYS.stream()).toList();
+    }
+}

@@ -1,0 +1,113 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.stage.Window;
+
+/**
+ * Runs member commands, asking for confirmation before deleting data or changing membership. Confined to the FX thread.
+ */
+final class MemberCommandRunner {
+
+    /** The duration and the delay of injected faults match the command line's defaults. */
+    private static final Duration FAULT_DURATION = Duration.ofMinutes(1);
+
+    private static final Duration DELAY = Duration.ofMillis(200);
+
+    private final MembersViewModel model;
+    private final Consumer<String> showLog;
+    private final Texts texts;
+
+    /**
+     * Creates the runner.
+     *
+     * @param showLog shows the log of the named member
+     */
+    MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Texts texts) {
+        this.model = model;
+        this.showLog = showLog;
+        this.texts = texts;
+    }
+
+    void run(MemberCommand command, String member, Window window) {
+        switch (command) {
+            // Unlike Order.Start, this does not wait until the member is ready: its card shows the progress.
+            case START -> send(new ClusterCommand.StartAfter(member, Duration.ZERO));
+            case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
+            case STOP -> send(new ClusterCommand.Stop(member));
+            case KILL -> send(new ClusterCommand.Kill(member));
+            case PAUSE -> send(new ClusterCommand.Pause(member));
+            case RESUME -> send(new ClusterCommand.Resume(member));
+            case ISOLATE -> send(new ClusterCommand.Isolate(member, FAULT_DURATION));
+            case SLOW -> send(new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
+            case HEAL -> heal(member);
+            case LOG -> showLog.accept(member);
+            case WIPE ->
+                confirm(
+                        window,
+                        prompt("wipeMember", Icon.REFRESH, ConfirmDialog.Tone.DANGER, member),
+                        new ClusterCommand.Wipe(member));
+            case REMOVE -> {
+                int left = size() - 1;
+                confirm(
+                        window,
+                        prompt("removeMember", Icon.DELETE, ConfirmDialog.Tone.DANGER, member, left, majority(left)),
+                        new ClusterCommand.Remove(member));
+            }
+        }
+    }
+
+    /** Adds a member, after a confirmation. */
+    void add(Window window) {
+        int next = size() + 1;
+        confirm(
+                window,
+                prompt("addMember", Icon.ADD, ConfirmDialog.Tone.CALM, next, majority(next)),
+                new ClusterCommand.Add(Optional.empty()));
+    }
+
+    void heal(String member) {
+        send(new ClusterCommand.Heal(Optional.of(member)));
+    }
+
+    void stopAll() {
+        model.actions().stop();
+        model.refresh();
+    }
+
+    private void send(ClusterCommand confirmed) {
+        model.actions().execute(confirmed);
+        model.refresh();
+    }
+
+    private int size() {
+        return model.clusterProperty().get().members().size();
+    }
+
+    private static int majority(int members) {
+        return members / 2 + 1;
+    }
+
+    private ConfirmDialog.Prompt prompt(String name, Icon icon, ConfirmDialog.Tone tone, Object... facts) {
+        return new ConfirmDialog.Prompt(
+                icon,
+                texts.get(name + ".title", facts),
+                texts.get(name + ".sentence", facts),
+                texts.get(name + ".action", facts),
+                tone);
+    }
+
+    /** The dialog closes without waiting: the cards show the progress, and the main window reports any error. */
+    private void confirm(Window window, ConfirmDialog.Prompt prompt, ClusterCommand confirmed) {
+        new ConfirmDialog(window, prompt, texts, done -> {
+                    done.accept(Optional.empty());
+                    send(confirmed);
+                })
+                .show();
+    }
+}

@@ -1,0 +1,58 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Offers the menus of local members in the command palette. Confined to the FX thread. */
+public final class MemberPaletteTool implements Tool {
+
+    private final Page page;
+    private final MembersViewModel members;
+    private final Consumer<String> selectLog;
+
+    /**
+     * Creates the tool.
+     *
+     * @param selectLog selects the named member in the Logs section
+     */
+    public MemberPaletteTool(Page page, MembersViewModel members, Consumer<String> selectLog) {
+        this.page = page;
+        this.members = members;
+        this.selectLog = selectLog;
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        MemberCommandRunner runner = new MemberCommandRunner(
+                members,
+                selectLog.andThen(_ -> panes.open("logs")),
+                page.context().texts());
+        commands.offer(() -> members.cardsProperty().get().stream()
+                .flatMap(card -> actions(card, runner))
+                .toList());
+        commands.offer(() -> members.isLocal() && !members.actions().isBusy()
+                ? List.of(new PaletteAction(
+                        page.text("palette.member"),
+                        page.text("palette.addMember"),
+                        () -> runner.add(page.host().window())))
+                : List.of());
+    }
+
+    @Override
+    public void close() {}
+
+    private Stream<PaletteAction> actions(MembersViewModel.Card card, MemberCommandRunner runner) {
+        String name = card.member().name();
+        return MemberCommand.possible(card.process(), card.member().observedState()).stream()
+                .map(command -> new PaletteAction(
+                        page.text("palette.member"),
+                        page.text("palette.memberAction", page.text("member." + command), name),
+                        () -> runner.run(command, name, page.host().window())));
+    }
+}

@@ -1,0 +1,144 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+
+/** The one-line strip above every page: each member with its role, then leader, quorum, term and indexes. */
+public final class MemberStrip extends HBox implements AutoCloseable {
+
+    /** Estimates for deciding what to omit in a narrow window. Labels that still do not fit are truncated. */
+    private static final double CHIP_WIDTH = 135;
+
+    private static final double COMPACT_CHIP_WIDTH = 80;
+    private static final double FACTS_WIDTH = 360;
+    private static final double LEADER_WIDTH = 100;
+
+    private final MembersViewModel model;
+    private final Runnable open;
+    private final Texts texts;
+    private final InstantSource clock;
+    private final HBox chips = new HBox();
+    private final Label leader = fact();
+    private final Label quorum = fact();
+    private final Label term = fact();
+    private final Label raftIndex = fact();
+    private final Label etcdIndex = fact();
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /**
+     * Creates the strip.
+     *
+     * @param open shows the member details when a member is clicked
+     */
+    public MemberStrip(MembersViewModel model, Runnable open, Texts texts, InstantSource clock) {
+        this.model = model;
+        this.open = open;
+        this.texts = texts;
+        this.clock = clock;
+        setId("members");
+        getStyleClass().add("member-strip");
+        setMinWidth(0);
+        chips.getStyleClass().add("member-chips");
+        getChildren().addAll(chips, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
+        subscriptions.add(model.cardsProperty().subscribe(this::tick));
+        subscriptions.add(model.clusterProperty().subscribe(this::tick));
+        subscriptions.add(widthProperty().subscribe(_ -> tick()));
+    }
+
+    /** Updates the strip; call it periodically, since it says how long a member has been down. */
+    public void tick() {
+        List<MembersViewModel.Card> cards = model.cardsProperty().get();
+        double spare = getWidth() - FACTS_WIDTH;
+        showChips(cards, spare < cards.size() * CHIP_WIDTH);
+        ObservedCluster cluster = model.clusterProperty().get();
+        showFacts(cluster, spare < cards.size() * COMPACT_CHIP_WIDTH);
+        // Can be omitted for space, because the chips also identify the leader.
+        Nodes.show(leader, cluster.leader().isEmpty() || spare - LEADER_WIDTH >= cards.size() * CHIP_WIDTH);
+    }
+
+    /** Focuses the first member. */
+    public void focus() {
+        chips.getChildren().stream().findFirst().ifPresent(Node::requestFocus);
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private void showChips(List<MembersViewModel.Card> cards, boolean isCompact) {
+        List<String> names = cards.stream().map(card -> card.member().name()).toList();
+        List<String> present = chips.getChildren().stream()
+                .map(chip -> ((MemberChip) chip).member())
+                .toList();
+        if (!names.equals(present)) {
+            chips.getChildren()
+                    .setAll(names.stream()
+                            .map(name -> new MemberChip(name, open))
+                            .toList());
+        }
+        for (int i = 0; i < cards.size(); i++) {
+            ((MemberChip) chips.getChildren().get(i))
+                    .show(MemberAppearance.of(cards.get(i), texts, clock.instant()), isCompact, texts);
+        }
+    }
+
+    private void showFacts(ObservedCluster cluster, boolean isCompact) {
+        boolean isKnown = !cluster.members().isEmpty();
+        leader.setText(leader(cluster));
+        quorum.setText(texts.get(
+                cluster.hasUnreachable() ? "members.reachable" : "members.quorum",
+                cluster.upCount(),
+                cluster.members().size()));
+        Nodes.show(quorum, isKnown);
+        Nodes.style(quorum, "bad", isKnown && !cluster.hasQuorum());
+        show(term, "members.term", cluster.raftTerm());
+        show(raftIndex, "members.raftIndex", isCompact ? OptionalLong.empty() : cluster.raftIndex());
+        show(etcdIndex, "members.etcdIndex", cluster.etcdIndex());
+    }
+
+    private void show(Label fact, String text, OptionalLong number) {
+        number.ifPresent(known -> fact.setText(texts.get(text, Texts.number(known))));
+        Nodes.show(fact, number.isPresent());
+    }
+
+    private String leader(ObservedCluster cluster) {
+        Optional<ObservedMember> leader = cluster.reportedLeader();
+        if (leader.isPresent()) {
+            return texts.get("members.leader", leader.get().name());
+        }
+        if (cluster.members().isEmpty()) {
+            if (cluster.problem().filter(failure -> failure.is(Reason.NOT_ETCD)).isPresent()) {
+                return texts.get("members.failed");
+            }
+            return texts.get(
+                    cluster.problem().filter(EtcdException::needsLogin).isPresent()
+                            ? "members.login"
+                            : "members.asking");
+        }
+        if (cluster.upCount() == 0 && cluster.hasUnreachable()) {
+            return texts.get("members.leaderUnknown");
+        }
+        boolean isRoleUnknown =
+                cluster.members().stream().anyMatch(member -> member.observedState() == ObservedMember.ObservedState.UNTOLD);
+        return texts.get(isRoleUnknown ? "members.leaderUntold" : "members.noLeader");
+    }
+
+    private static Label fact() {
+        Label fact = Nodes.label("", "fact");
+        fact.setMinWidth(USE_PREF_SIZE);
+        return fact;
+    }
+}

@@ -1,0 +1,86 @@
+package io.e3fx.app.cluster.members;
+
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** The members as of the last poll, and the actions on them. Confined to the FX thread. */
+public final class MembersViewModel {
+
+    /**
+     * The data for one member's card.
+     *
+     * @param process the process state; empty unless the member is local
+     * @param failure why the process crashed or failed to start, with the path of its log
+     */
+    public record Card(ObservedMember member, Optional<ProcessState> process, Optional<String> failure) {
+
+        /** Whether the member has a local process in the given state. */
+        public boolean isProcess(Class<? extends ProcessState> state) {
+            return process.filter(state::isInstance).isPresent();
+        }
+
+        /** Whether the local process has started but is not responding yet. */
+        public boolean isStarting() {
+            return !member.observedState().isUp() && isProcess(ProcessState.Starting.class);
+        }
+    }
+
+    private final MemberActions actions;
+    private final ReadOnlyObjectWrapper<ObservedCluster> cluster = new ReadOnlyObjectWrapper<>(ObservedCluster.NOTHING);
+    private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
+
+    private final ReadOnlyObjectWrapper<List<InjectedFault>> faults = new ReadOnlyObjectWrapper<>(List.of());
+
+    public MembersViewModel(MemberActions actions) {
+        this.actions = actions;
+    }
+
+    public MemberActions actions() {
+        return actions;
+    }
+
+    /** The result of the last poll. */
+    public ReadOnlyObjectProperty<ObservedCluster> clusterProperty() {
+        return cluster.getReadOnlyProperty();
+    }
+
+    /** One card for each member, by name. */
+    public ReadOnlyObjectProperty<List<Card>> cardsProperty() {
+        return cards.getReadOnlyProperty();
+    }
+
+    /** The injected faults of local members, as of the last poll. */
+    public ReadOnlyObjectProperty<List<InjectedFault>> faultsProperty() {
+        return faults.getReadOnlyProperty();
+    }
+
+    /** Whether any member is on this machine, so that it can be started and stopped. */
+    public boolean isLocal() {
+        return cards.get().stream().anyMatch(card -> card.process().isPresent());
+    }
+
+    /** Applies the newest of the given poll results. */
+    public void accept(List<ObservedCluster> views) {
+        faults.set(actions.faults());
+        ObservedCluster newest = views.getLast()
+                .withPartitioned(faults.get().stream()
+                        .filter(InjectedFault::isolates)
+                        .map(InjectedFault::member)
+                        .collect(Collectors.toSet()));
+        cluster.set(newest);
+        cards.set(newest.members().stream()
+                .map(member -> new Card(member, actions.process(member.name()), actions.failure(member.name())))
+                .toList());
+    }
+
+    /** Refreshes the process states. */
+    public void refresh() {
+        accept(List.of(cluster.get()));
+    }
+}

@@ -1,0 +1,70 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the gaps between acknowledged probes. A gap needs an earlier acknowledgement, which shows that the probe works. */
+final class GapDetector {
+
+    /** A shorter delay counts as latency, not as a gap. */
+    static final Duration MIN_GAP = Duration.ofMillis(300);
+
+    /** The send times of the last unacknowledged probes, one for each endpoint. */
+    private final Deque<Instant> lastRound = new ArrayDeque<>();
+
+    private @Nullable Instant lastWrite;
+    private @Nullable Instant firstUnacknowledged;
+    private Optional<WriteGap> open = Optional.empty();
+
+    /** Returns the gap that this event ends. */
+    Optional<WriteGap> accept(ProbeEvent event) {
+        return switch (event) {
+            case ProbeEvent.Sent sent -> {
+                extend(sent);
+                yield Optional.empty();
+            }
+            case ProbeEvent.Acknowledged(Instant at, Duration _) ->
+                restart(at).map(gap -> new WriteGap(gap.at(), gap.atLeast(), gap.lastWrite(), at, true));
+            case ProbeEvent.Interrupted _ -> restart(null);
+        };
+    }
+
+    /** The gap that is in progress. */
+    Optional<WriteGap> open() {
+        return open;
+    }
+
+    private void extend(ProbeEvent.Sent sent) {
+        if (lastWrite == null) {
+            return;
+        }
+        if (firstUnacknowledged == null) {
+            firstUnacknowledged = sent.at();
+        }
+        // The probe that is just being sent proves nothing yet, and one member's silence says nothing about the others.
+        if (lastRound.size() >= sent.endpointCount()) {
+            Duration atLeast = Duration.between(firstUnacknowledged, lastRound.getFirst());
+            if (atLeast.compareTo(MIN_GAP) >= 0) {
+                open = Optional.of(new WriteGap(firstUnacknowledged, atLeast, lastWrite, sent.at(), false));
+            }
+        }
+        lastRound.addLast(sent.at());
+        while (lastRound.size() > sent.endpointCount()) {
+            lastRound.removeFirst();
+        }
+    }
+
+    private Optional<WriteGap> restart(@Nullable Instant acknowledged) {
+        Optional<WriteGap> gap = open;
+        open = Optional.empty();
+        lastWrite = acknowledged;
+        firstUnacknowledged = null;
+        lastRound.clear();
+        return gap;
+    }
+}

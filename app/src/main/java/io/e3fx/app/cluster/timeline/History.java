@@ -1,0 +1,284 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.cluster.members.MembersViewModel.Card;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.cluster.timeline.TimelineEvent.Elected;
+import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The last hour of a cluster, in bounded memory. Has no clock and does no I/O. Not thread-safe. */
+final class History {
+
+    static final Duration RETENTION = Duration.ofHours(1);
+    static final int MAX_EVENTS = 1_000;
+    static final int MAX_LANES = 32;
+
+    /** Polls are a second apart, or a few if members time out. */
+    static final Duration MAX_SILENCE = Duration.ofSeconds(6);
+
+    /** Writes are known to have worked throughout only between acknowledgements that are this close. */
+    private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
+
+    /** Samples write latencies at this interval, so that an hour of them fits in a track. */
+    private static final Duration LATENCY_STEP = Duration.ofMillis(500);
+
+    record Lane(String name, Track<Role> roles, Track<List<Fault>> faults) {}
+
+    private final Map<String, Lane> lanes = new LinkedHashMap<>();
+    private final Map<Metric, Track<Double>> metrics = new EnumMap<>(Metric.class);
+    private final Track<Boolean> writes = new Track<>(MAX_WRITE_SILENCE);
+    private final Deque<TimelineEvent> events = new ArrayDeque<>();
+    private final GapDetector gaps = new GapDetector();
+    private @Nullable Observation previous;
+    private @Nullable ObservedMember leader;
+    private boolean hasSeenMembers;
+    private Instant nextLatency = Instant.MIN;
+    private Duration slowestWrite = Duration.ZERO;
+
+    History() {
+        for (Metric metric : Metric.values()) {
+            metrics.put(metric, new Track<>(MAX_SILENCE));
+        }
+    }
+
+    /** Records a poll, and returns whether a role, a fault or the leader has changed. */
+    boolean record(Observation now) {
+        Optional<TimelineEvent> newest = Optional.ofNullable(events.peekLast());
+        dropBefore(now.at().minus(RETENTION));
+        recordAbsent(now);
+        now.cards().forEach(card -> recordMember(now, card));
+        now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
+        // The same view comes again, without a poll, when a local process is started or stopped.
+        if (previous == null || !previous.cluster().equals(now.cluster())) {
+            recordMetrics(now);
+            previous = now;
+        }
+        hasSeenMembers |= !now.cards().isEmpty();
+        return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
+    }
+
+    void record(ProbeEvent event) {
+        Optional<WriteGap> gap = gaps.accept(event);
+        gap.ifPresent(this::add);
+        if (gap.isPresent() || event instanceof ProbeEvent.Interrupted) {
+            writes.interrupt();
+            metric(Metric.WRITE_LATENCY).interrupt();
+        }
+        if (event instanceof ProbeEvent.Acknowledged(Instant at, Duration latency)) {
+            writes.observe(at, true);
+            slowestWrite = latency.compareTo(slowestWrite) > 0 ? latency : slowestWrite;
+            if (!at.isBefore(nextLatency)
+                    || metric(Metric.WRITE_LATENCY).current().isEmpty()) {
+                metric(Metric.WRITE_LATENCY).observe(at, millis(slowestWrite));
+                nextLatency = at.plus(LATENCY_STEP);
+                slowestWrite = Duration.ZERO;
+            }
+        }
+    }
+
+    /** Notes that later polls are of another keyspace, whose revisions cannot be compared with the earlier ones. */
+    void switchKeyspace() {
+        previous = null;
+    }
+
+    /** The members by name, including those that were removed in the last hour. */
+    List<Lane> lanes() {
+        return lanes.values().stream().sorted(Comparator.comparing(Lane::name)).toList();
+    }
+
+    Track<Double> metric(Metric metric) {
+        return Objects.requireNonNull(metrics.get(metric));
+    }
+
+    /** The periods in which write probes were acknowledged. */
+    Track<Boolean> writes() {
+        return writes;
+    }
+
+    /** The events, newest first, with the gap that is in progress. */
+    List<TimelineEvent> events() {
+        return Stream.concat(gaps.open().stream(), events.reversed().stream())
+                .sorted(Comparator.comparing(TimelineEvent::at).reversed())
+                .toList();
+    }
+
+    List<WriteGap> gaps() {
+        return Stream.concat(events.stream(), gaps.open().stream())
+                .filter(WriteGap.class::isInstance)
+                .map(WriteGap.class::cast)
+                .toList();
+    }
+
+    private void recordAbsent(Observation now) {
+        lanes.forEach((id, lane) -> {
+            if (now.cards().stream().noneMatch(card -> card.member().id().equals(id))) {
+                if (!now.cards().isEmpty() && lane.roles().current().isPresent()) {
+                    add(new TimelineEvent.Removed(now.at(), lane.name()));
+                }
+                lane.roles().interrupt();
+                lane.faults().interrupt();
+            }
+        });
+    }
+
+    private void recordMember(Observation now, Card card) {
+        String name = card.member().name();
+        Lane known = predecessor(now, name)
+                .map(lanes::remove)
+                .orElse(lanes.get(card.member().id()));
+        if (known == null && lanes.size() >= MAX_LANES) {
+            return;
+        }
+        // A member has no name until it first starts.
+        Lane lane = known == null
+                ? new Lane(name, new Track<>(MAX_SILENCE), new Track<>(MAX_SILENCE))
+                : new Lane(name, known.roles(), known.faults());
+        lanes.put(card.member().id(), lane);
+
+        Role role = Role.of(card);
+        boolean isNews =
+                lane.roles().current().map(before -> isNews(before, role)).orElse(known == null && hasSeenMembers);
+        if (isNews) {
+            add(new TimelineEvent.RoleChanged(now.at(), name, role));
+        }
+        lane.roles().observe(now.at(), role);
+
+        List<Fault> before = lane.faults().current().orElse(List.of());
+        List<Fault> faults = now.faultsOf(name);
+        before.stream()
+                .filter(fault -> !faults.contains(fault))
+                .forEach(fault -> add(new TimelineEvent.FaultCleared(now.at(), name, fault)));
+        faults.stream()
+                .filter(fault -> !before.contains(fault))
+                .forEach(fault -> add(new TimelineEvent.FaultInjected(now.at(), name, fault)));
+        lane.faults().observe(now.at(), faults);
+    }
+
+    /** A member that was wiped rejoins with its name and a new ID, and continues its lane. */
+    private Optional<String> predecessor(Observation now, String name) {
+        return lanes.entrySet().stream()
+                .filter(lane -> lane.getValue().name().equals(name))
+                .map(Map.Entry::getKey)
+                .filter(id -> now.cards().stream()
+                        .noneMatch(card -> card.member().id().equals(id)))
+                .findAny();
+    }
+
+    /** An election is one event, not one more for each member that learns of the result. */
+    private static boolean isNews(Role before, Role role) {
+        return role != before
+                && !(role.isHealthy() && (before == Role.NO_LEADER || (role == Role.LEADER && before.isHealthy())));
+    }
+
+    private void recordLeader(Instant at, ObservedMember member) {
+        OptionalLong term = member.raftTerm();
+        OptionalLong knownTerm = leader == null ? OptionalLong.empty() : leader.raftTerm();
+        boolean isSameMember = leader != null && leader.id().equals(member.id());
+        if (isSameMember && term.isEmpty()) {
+            return;
+        }
+        // A deposed leader may be the only one to respond to a poll.
+        if (term.isPresent() && term.getAsLong() < knownTerm.orElse(0)) {
+            return;
+        }
+        if (isSameMember ? knownTerm.isPresent() && !term.equals(knownTerm) : leader != null) {
+            add(new Elected(at, member.name(), term));
+        }
+        leader = member;
+    }
+
+    private void recordMetrics(Observation now) {
+        ObservedCluster cluster = now.cluster();
+        List<ObservedMember> members = cluster.members();
+        observe(Metric.REVISIONS, now, revisionsPerSecond(now));
+        observe(
+                Metric.STATUS_LATENCY,
+                now,
+                members.stream()
+                        .flatMap(member -> member.latency().stream())
+                        .mapToDouble(History::millis)
+                        .max());
+        observe(
+                Metric.LAG,
+                now,
+                members.stream()
+                        .flatMapToLong(member -> cluster.lag(member).stream())
+                        .asDoubleStream()
+                        .max());
+        observe(
+                Metric.DB_SIZE,
+                now,
+                members.stream()
+                        .flatMapToLong(member -> member.dbSizeBytes().stream())
+                        .asDoubleStream()
+                        .max());
+    }
+
+    /**
+     * Empty unless both polls reached a member that has a leader, because a member catching up would look like a burst.
+     */
+    private OptionalDouble revisionsPerSecond(Observation now) {
+        if (previous == null) {
+            return OptionalDouble.empty();
+        }
+        OptionalLong from = revision(previous);
+        OptionalLong to = revision(now);
+        long millis = Duration.between(previous.at(), now.at()).toMillis();
+        if (from.isEmpty()
+                || to.isEmpty()
+                || to.getAsLong() < from.getAsLong()
+                || millis <= 0
+                || millis > MAX_SILENCE.toMillis()) {
+            return OptionalDouble.empty();
+        }
+        return OptionalDouble.of((to.getAsLong() - from.getAsLong()) * 1000.0 / millis);
+    }
+
+    private static OptionalLong revision(Observation poll) {
+        return poll.cluster().members().stream()
+                .filter(member -> member.observedState().isConnected())
+                .flatMapToLong(member -> member.etcdIndex().stream())
+                .max();
+    }
+
+    private void observe(Metric metric, Observation now, OptionalDouble value) {
+        value.ifPresentOrElse(known -> metric(metric).observe(now.at(), known), metric(metric)::interrupt);
+    }
+
+    private void add(TimelineEvent event) {
+        events.addLast(event);
+        if (events.size() > MAX_EVENTS) {
+            events.removeFirst();
+        }
+    }
+
+    private void dropBefore(Instant oldest) {
+        for (Lane lane : lanes.values()) {
+            lane.roles().dropBefore(oldest);
+            lane.faults().dropBefore(oldest);
+        }
+        lanes.values().removeIf(lane -> lane.roles().isEmpty());
+        metrics.values().forEach(track -> track.dropBefore(oldest));
+        writes.dropBefore(oldest);
+        events.removeIf(event -> (event instanceof WriteGap gap ? gap.until() : event.at()).isBefore(oldest));
+    }
+
+    private static double millis(Duration duration) {
+        return duration.toNanos() / 1e6;
+    }
+}

@@ -1,0 +1,121 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.cluster.timeline.Palette.Ink;
+import io.e3fx.app.cluster.timeline.Track.Span;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.canvas.GraphicsContext;
+
+/** Draws the charts below the lanes. Each is labelled with its value at the cursor, or else its newest value. */
+record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts, Optional<Instant> cursor) {
+
+    /** The series of each chart. */
+    private static final List<List<Metric>> CHARTS = List.of(
+            List.of(Metric.REVISIONS),
+            List.of(Metric.WRITE_LATENCY, Metric.STATUS_LATENCY),
+            List.of(Metric.LAG),
+            List.of(Metric.DB_SIZE));
+
+    private static final double MIN_CHART_EM = 5;
+
+    /** A value between two x coordinates. */
+    private record Step(double left, double right, double value) {}
+
+    static double minHeight(double em) {
+        return CHARTS.size() * MIN_CHART_EM * em;
+    }
+
+    void paint(double top, double bottom) {
+        double height = (bottom - top) / CHARTS.size();
+        for (int i = 0; i < CHARTS.size(); i++) {
+            chart(CHARTS.get(i), top + i * height + 0.6 * pen.em(), top + (i + 1) * height - 0.3 * pen.em());
+        }
+    }
+
+    /** The smallest of 1, 2 or 5 times a power of ten that is not less than the value, and at least 10, so that jitter stays small. */
+    private static double roundUp(double value) {
+        double power = Math.pow(10, Math.floor(Math.log10(Math.max(10, value))));
+        return power * (value <= power ? 1 : value <= 2 * power ? 2 : value <= 5 * power ? 5 : 10);
+    }
+
+    private void chart(List<Metric> series, double top, double bottom) {
+        double em = pen.em();
+        Metric first = series.getFirst();
+        List<List<Step>> steps = series.stream().map(this::steps).toList();
+        double peak = steps.stream()
+                .flatMap(List::stream)
+                .mapToDouble(Step::value)
+                .max()
+                .orElse(0);
+        double unit = first != Metric.DB_SIZE ? 1 : peak < 1_000 << 10 ? 1 << 10 : 1 << 20;
+        double max = unit * roundUp(peak / unit);
+
+        pen.fill(Ink.GRID, axis.left(), top, axis.right() - axis.left(), 1);
+        pen.fill(Ink.GRID, axis.left(), bottom, axis.right() - axis.left(), 1);
+        axis.ticks(7 * em).forEach(tick -> pen.fill(Ink.GRID, axis.x(tick), top, 1, bottom - top));
+        pen.text(Ink.TEXT, texts.get("chart." + first), 0, top + 0.6 * em);
+        for (int i = 0; i < series.size(); i++) {
+            Metric metric = series.get(i);
+            Ink ink = i == 0 ? Ink.LINE : Ink.SECOND_LINE;
+            plot(steps.get(i), ink, bottom, (bottom - top) / max);
+            Track<Double> track = history.metric(metric);
+            String value = cursor.map(track::at)
+                    .orElseGet(track::current)
+                    .map(known -> texts.value(metric, known))
+                    .orElse(texts.get("noData"));
+            pen.text(
+                    ink,
+                    series.size() == 1 ? value : texts.get("series." + metric, value),
+                    0,
+                    top + (2 + 1.3 * i) * em);
+        }
+        if (steps.stream().anyMatch(drawn -> !drawn.isEmpty())) {
+            pen.text(Ink.MUTED, texts.value(first, max), axis.left() + 0.4 * em, top + 0.8 * em);
+        }
+    }
+
+    /** Merges adjacent spans that share a pixel, and keeps their peak. */
+    private List<Step> steps(Metric metric) {
+        List<Step> steps = new ArrayList<>();
+        for (Span<Double> span : history.metric(metric).since(axis.from())) {
+            Step step = new Step(Math.rint(axis.x(span.from())), Math.rint(axis.x(span.to())), span.value());
+            if (!steps.isEmpty() && steps.getLast().left() == step.left()) {
+                step = new Step(
+                        step.left(),
+                        step.right(),
+                        Math.max(step.value(), steps.removeLast().value()));
+            }
+            steps.add(step);
+        }
+        return steps;
+    }
+
+    private void plot(List<Step> steps, Ink ink, double bottom, double scale) {
+        if (ink == Ink.LINE) {
+            steps.forEach(step -> pen.fill(
+                    Ink.AREA,
+                    step.left(),
+                    Math.rint(bottom - step.value() * scale),
+                    step.right() - step.left(),
+                    Math.rint(bottom) - Math.rint(bottom - step.value() * scale)));
+        }
+        GraphicsContext graphics = pen.graphics();
+        graphics.setStroke(pen.palette().paint(ink));
+        graphics.setLineWidth(ink == Ink.LINE ? 1.5 : 1);
+        graphics.beginPath();
+        double end = Double.NEGATIVE_INFINITY;
+        for (Step step : steps) {
+            double y = Math.rint(bottom - step.value() * scale) + 0.5;
+            if (step.left() > end) {
+                graphics.moveTo(step.left() + 0.5, y);
+            } else {
+                graphics.lineTo(step.left() + 0.5, y);
+            }
+            end = step.right();
+            graphics.lineTo(Math.max(end, step.left() + 1) + 0.5, y);
+        }
+        graphics.stroke();
+    }
+}

@@ -1,0 +1,138 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.session.connection.Polling;
+import io.e3fx.app.session.members.WriteProbe;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends write probes to the members in turn, without waiting for earlier ones, so that a hanging request does not
+ * lengthen a gap. Stops permanently when a probe is rejected. Results are buffered and never wake the FX thread.
+ * Thread-safe.
+ */
+final class ProbeLoop implements AutoCloseable {
+
+    /** More than the fast schedule sends within the timeouts of a probe. */
+    private static final int MAX_IN_FLIGHT = 64;
+
+    private static final int MAX_BUFFERED = 4_096;
+
+    private final WriteProbe probe;
+    private final Scheduler clock;
+    private final ProbeSchedule schedule = new ProbeSchedule();
+    private final List<ProbeEvent> buffer = new ArrayList<>();
+    private final ExecutorService threads;
+    private Optional<EtcdException> rejection = Optional.empty();
+    private int inFlight;
+    private int turn;
+
+    ProbeLoop(WriteProbe probe, Scheduler clock) {
+        this.probe = probe;
+        this.clock = clock;
+        this.threads = clock.executor("write-probe");
+    }
+
+    void start() {
+        threads.execute(this::run);
+    }
+
+    synchronized void setShown(boolean isShown) {
+        schedule.setShown(isShown);
+        notifyAll();
+    }
+
+    synchronized void clusterChanged() {
+        schedule.clusterChanged(clock.instant());
+        notifyAll();
+    }
+
+    /** Removes and returns the events since the last call. */
+    synchronized List<ProbeEvent> drain() {
+        List<ProbeEvent> events = List.copyOf(buffer);
+        buffer.clear();
+        return events;
+    }
+
+    synchronized Optional<EtcdException> rejection() {
+        return rejection;
+    }
+
+    @Override
+    public synchronized void close() {
+        add(new ProbeEvent.Interrupted());
+        threads.shutdownNow();
+    }
+
+    private synchronized void run() {
+        try {
+            while (!threads.isShutdown()) {
+                Instant now = clock.instant();
+                Duration remaining = inFlight < MAX_IN_FLIGHT ? schedule.remaining(now) : ProbeSchedule.FAST;
+                if (remaining.isPositive()) {
+                    var _ = clock.await(remaining, nanos -> {
+                        TimeUnit.NANOSECONDS.timedWait(this, nanos);
+                        return Optional.empty();
+                    });
+                } else {
+                    sendNext(now);
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sendNext(Instant now) {
+        if (schedule.hasSkipped(now)) {
+            add(new ProbeEvent.Interrupted());
+        }
+        List<Endpoint> endpoints = probe.endpoints();
+        turn = (turn + 1) % endpoints.size();
+        Endpoint member = endpoints.get(turn);
+        schedule.sent(now);
+        add(new ProbeEvent.Sent(now, endpoints.size()));
+        inFlight++;
+        threads.execute(() -> {
+            try {
+                acknowledged(Polling.read(() -> probe.send(member)));
+            } catch (EtcdException failure) {
+                failed(failure);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private synchronized void acknowledged(Duration latency) {
+        inFlight--;
+        if (!threads.isShutdown()) {
+            schedule.acknowledged();
+            add(new ProbeEvent.Acknowledged(clock.instant(), latency));
+        }
+    }
+
+    private synchronized void failed(EtcdException failure) {
+        inFlight--;
+        if (!threads.isShutdown() && failure instanceof RejectedException) {
+            rejection = Optional.of(failure);
+            close();
+        }
+    }
+
+    private void add(ProbeEvent event) {
+        if (buffer.size() >= MAX_BUFFERED) {
+            buffer.clear();
+            buffer.add(new ProbeEvent.Interrupted());
+        }
+        buffer.add(event);
+    }
+}

@@ -1,0 +1,241 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.cluster.timeline.Palette.Ink;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.canvas.Canvas;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Region;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import javafx.util.Subscription;
+
+/**
+ * Draws the history of a cluster on one canvas. It follows the model and draws only while it is on the screen, so it need not
+ * be closed. The pointer or the arrow keys move a cursor that shows the values at one time.
+ */
+public final class TimelineChart extends Region {
+
+    private static final double GUTTER_EM = 10;
+    private static final int CURSOR_STEPS = 60;
+
+    private final TimelineViewModel model;
+    private final TimelineTexts texts;
+    private final boolean hasMetrics;
+    private final Canvas canvas = new Canvas();
+    private final Palette palette = new Palette(this::invalidate);
+    private final ObjectProperty<Duration> range = new SimpleObjectProperty<>(Duration.ofMinutes(1));
+    private final ObjectProperty<Optional<Instant>> marked = new SimpleObjectProperty<>(Optional.empty());
+    private final ObservableValue<Boolean> onScreen = onScreen(this);
+    private Optional<Double> pointerX = Optional.empty();
+    private Subscription updates = Subscription.EMPTY;
+    private boolean isStale = true;
+    private long drawCount;
+
+    /**
+     * A compact view of the last minute: a lane for each member, elections, faults and gaps without writes, but no charts. It
+     * takes any width and has the height that its lanes need. Get the model from {@code ClusterViewModel.timeline()}.
+     */
+    public static TimelineChart lanes(TimelineViewModel model, Texts texts) {
+        return new TimelineChart(model, new TimelineTexts(texts), false);
+    }
+
+    TimelineChart(TimelineViewModel model, TimelineTexts texts, boolean hasMetrics) {
+        this.model = model;
+        this.texts = texts;
+        this.hasMetrics = hasMetrics;
+        getStyleClass().add("timeline-chart");
+        canvas.setManaged(false);
+        getChildren().addAll(palette, canvas);
+        setFocusTraversable(true);
+        setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+        setAccessibleText(texts.get("title"));
+        setAccessibleHelp(texts.get("help"));
+        setOnMouseMoved(
+                event -> point(Optional.of(event.getX() - canvas.getLayoutX()).filter(x -> x >= axis().left())));
+        setOnMouseExited(_ -> point(Optional.empty()));
+        setOnKeyPressed(this::moveCursor);
+        range.subscribe((_, _) -> invalidate());
+        marked.subscribe((_, time) -> {
+            setAccessibleText(time.map(at -> String.join(", ", readout(at))).orElse(texts.get("title")));
+            point(Optional.empty());
+        });
+        onScreen.subscribe(this::follow);
+    }
+
+    /** How far back the time axis reaches; at most an hour is recorded. */
+    public ObjectProperty<Duration> rangeProperty() {
+        return range;
+    }
+
+    /** The number of times the canvas has been drawn. */
+    public long drawCount() {
+        return drawCount;
+    }
+
+    /** The time of the cursor while the pointer is elsewhere. */
+    ObjectProperty<Optional<Instant>> markedProperty() {
+        return marked;
+    }
+
+    ObservableValue<Boolean> onScreenProperty() {
+        return onScreen;
+    }
+
+    @Override
+    protected double computeMinHeight(double width) {
+        double em = palette.font().getSize();
+        return snappedTopInset()
+                + LanePainter.height(model.history(), em)
+                + (hasMetrics ? MetricPainter.minHeight(em) : 0)
+                + snappedBottomInset();
+    }
+
+    @Override
+    protected double computePrefHeight(double width) {
+        return computeMinHeight(width);
+    }
+
+    @Override
+    protected double computeMinWidth(double height) {
+        return 2 * GUTTER_EM * palette.font().getSize();
+    }
+
+    @Override
+    protected double computePrefWidth(double height) {
+        return 2 * computeMinWidth(height);
+    }
+
+    @Override
+    protected void layoutChildren() {
+        double width = getWidth() - snappedLeftInset() - snappedRightInset();
+        double height = getHeight() - snappedTopInset() - snappedBottomInset();
+        if (onScreen.getValue() && (isStale || width != canvas.getWidth() || height != canvas.getHeight())) {
+            canvas.relocate(snappedLeftInset(), snappedTopInset());
+            canvas.setWidth(width);
+            canvas.setHeight(height);
+            isStale = false;
+            draw();
+        }
+    }
+
+    private void follow(boolean isOnScreen) {
+        updates.unsubscribe();
+        updates = isOnScreen
+                ? model.whileShown().and(model.updatedProperty().subscribe(_ -> invalidate()))
+                : Subscription.EMPTY;
+    }
+
+    /** Draws in the next layout pass, once for any number of changes. */
+    private void invalidate() {
+        isStale = true;
+        requestLayout();
+    }
+
+    private void point(Optional<Double> x) {
+        pointerX = x;
+        invalidate();
+    }
+
+    private void moveCursor(KeyEvent key) {
+        TimeAxis axis = axis();
+        double x = axis.x(marked.get().orElse(axis.to()));
+        double step = (axis.right() - axis.left()) / CURSOR_STEPS;
+        if (key.isAltDown() || key.isShortcutDown()) {
+            return;
+        }
+        switch (key.getCode()) {
+            case LEFT -> marked.set(Optional.of(axis.time(x - step)));
+            case RIGHT -> marked.set(Optional.of(axis.time(x + step)));
+            case HOME -> marked.set(Optional.of(axis.from()));
+            case END, ESCAPE -> marked.set(Optional.empty());
+            default -> {
+                return;
+            }
+        }
+        key.consume();
+    }
+
+    private TimeAxis axis() {
+        double left = GUTTER_EM * palette.font().getSize();
+        return new TimeAxis(
+                model.updatedProperty().getValue(), range.get(), left, Math.max(left + 1, canvas.getWidth() - 2));
+    }
+
+    private void draw() {
+        drawCount++;
+        Pen pen = new Pen(canvas.getGraphicsContext2D(), palette);
+        TimeAxis axis = axis();
+        Optional<Instant> cursor = pointerX.map(axis::time).or(marked::get).filter(time -> !time.isBefore(axis.from()));
+        pen.graphics().clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
+        new LanePainter(pen, axis, model.history(), texts).paint();
+        if (hasMetrics) {
+            new MetricPainter(pen, axis, model.history(), texts, cursor)
+                    .paint(LanePainter.height(model.history(), pen.em()), canvas.getHeight());
+        }
+        cursor.ifPresent(time -> drawCursor(pen, axis.x(time), readout(time)));
+    }
+
+    private void drawCursor(Pen pen, double x, List<String> lines) {
+        double em = pen.em();
+        double width = lines.stream().mapToDouble(pen::width).max().orElse(0) + 1.5 * em;
+        double height = (1.4 * lines.size() + 0.8) * em;
+        double left = x - width - em > 0 ? x - width - em : x + em;
+        double top = Math.max(0, Math.min(LanePainter.height(model.history(), em), canvas.getHeight() - height));
+        pen.fill(Ink.MUTED, x, 0, 1, canvas.getHeight());
+        pen.fill(Ink.MUTED, left, top, width, height);
+        pen.fill(Ink.SURFACE, left + 1, top + 1, width - 2, height - 2);
+        for (int i = 0; i < lines.size(); i++) {
+            pen.text(i == 0 ? Ink.MUTED : Ink.TEXT, lines.get(i), left + 0.75 * em, top + (1.1 + 1.4 * i) * em);
+        }
+    }
+
+    /** The lines of the cursor's readout at the given time. */
+    private List<String> readout(Instant time) {
+        History history = model.history();
+        List<String> lines = new ArrayList<>(List.of(TimelineTexts.time(time)));
+        for (History.Lane lane : history.lanes()) {
+            String role = lane.roles().at(time).map(texts::role).orElse(texts.get("unobserved"));
+            String faults = texts.faults(lane.faults().at(time).orElse(List.of()));
+            lines.add(texts.get("event.role", lane.name(), faults.isEmpty() ? role : role + ", " + faults));
+        }
+        history.gaps().stream()
+                .filter(gap -> !time.isBefore(gap.at()) && !time.isAfter(gap.until()))
+                .map(texts::event)
+                .forEach(lines::add);
+        for (Metric metric : hasMetrics ? List.of(Metric.values()) : List.<Metric>of()) {
+            history.metric(metric)
+                    .at(time)
+                    .ifPresent(value -> lines.add(texts.get("readout." + metric, texts.value(metric, value))));
+        }
+        return lines;
+    }
+
+    /** Whether the node and its ancestors are visible, in a window that is showing and not minimized. */
+    private static ObservableValue<Boolean> onScreen(Node node) {
+        ObservableValue<Window> window = node.sceneProperty().flatMap(Scene::windowProperty);
+        ObservableValue<Boolean> isRestored = window.flatMap(shown ->
+                shown instanceof Stage stage ? stage.iconifiedProperty().not() : shown.showingProperty());
+        return and(window.flatMap(Window::showingProperty), and(isRestored, treeVisible(node)));
+    }
+
+    private static ObservableValue<Boolean> treeVisible(Node node) {
+        return and(
+                node.visibleProperty(),
+                node.parentProperty().flatMap(TimelineChart::treeVisible).orElse(true));
+    }
+
+    private static ObservableValue<Boolean> and(ObservableValue<Boolean> first, ObservableValue<Boolean> second) {
+        return first.flatMap(isTrue -> isTrue ? second : first).orElse(false);
+    }
+}

@@ -1,0 +1,72 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import io.e3fx.text.Sizes;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The wording of the timeline's roles, events and values. */
+record TimelineTexts(Texts texts) {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    static String time(Instant at) {
+        return TIME.format(at.atZone(ZoneId.systemDefault()));
+    }
+
+    String get(String name, Object... arguments) {
+        return texts.get("timeline." + name, arguments);
+    }
+
+    String role(Role role) {
+        return get("role." + role);
+    }
+
+    String faults(List<Fault> faults) {
+        return faults.stream().map(this::fault).collect(Collectors.joining(", "));
+    }
+
+    String event(TimelineEvent event) {
+        return switch (event) {
+            case TimelineEvent.Elected elected ->
+                elected.term().isPresent()
+                        ? get("event.elected", elected.member(), elected.term().getAsLong())
+                        : get("event.electedNoTerm", elected.member());
+            case TimelineEvent.RoleChanged changed -> get("event.role", changed.member(), role(changed.role()));
+            case TimelineEvent.Removed removed -> get("event.removed", removed.member());
+            case TimelineEvent.FaultInjected injected ->
+                get("event.injected", injected.member(), fault(injected.fault()));
+            case TimelineEvent.FaultCleared cleared -> get("event.cleared", cleared.member(), fault(cleared.fault()));
+            case WriteGap gap -> get("event.gap", length(gap));
+        };
+    }
+
+    /** Both bounds, rounded outwards to a tenth of a second. */
+    String length(WriteGap gap) {
+        double atLeast = Math.floorDiv(gap.atLeast().toMillis(), 100) / 10.0;
+        return gap.hasEnded()
+                ? get("gap.between", atLeast, Math.ceilDiv(gap.atMost().toMillis(), 100) / 10.0)
+                : get("gap.atLeast", atLeast);
+    }
+
+    String value(Metric metric, double value) {
+        double rounded = value < 10 ? value : Math.rint(value);
+        return switch (metric) {
+            case REVISIONS -> get("unit.perSecond", rounded);
+            case STATUS_LATENCY, WRITE_LATENCY -> get("unit.millis", rounded);
+            case LAG -> get("unit.entries", rounded);
+            case DB_SIZE -> Sizes.text(Math.round(value));
+        };
+    }
+
+    private String fault(Fault fault) {
+        String effect = fault.delay().isZero()
+                ? get("fault.partition")
+                : get("fault.delay", fault.delay().toMillis());
+        return fault.isPartial() ? get("fault.partial", effect) : effect;
+    }
+}

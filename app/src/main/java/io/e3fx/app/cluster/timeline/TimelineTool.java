@@ -1,0 +1,47 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.icons.Icon;
+import java.util.List;
+
+/** The Timeline section of the Cluster page. Confined to the FX thread. */
+public final class TimelineTool implements Tool {
+
+    private static final String ID = "timeline";
+
+    /** Shows the section. */
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER);
+
+    public static final List<AppCommand> COMMANDS = List.of(OPEN);
+
+    private final Page page;
+    private final TimelineViewModel model;
+
+    /** The model belongs to the cluster's tab, and outlives the page. */
+    public TimelineTool(Page page, TimelineViewModel model) {
+        this.page = page;
+        this.model = model;
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        TimelineTexts texts = new TimelineTexts(page.context().texts());
+        panes.addClusterSection(
+                ID,
+                texts.get("title"),
+                new TimelineView(
+                        model,
+                        page.safeguard().readOnlyProperty(),
+                        texts,
+                        page.context().failureMessages()));
+        commands.on(OPEN, () -> panes.open(ID));
+    }
+
+    /** The view releases the model when it leaves the screen. */
+    @Override
+    public void close() {}
+}

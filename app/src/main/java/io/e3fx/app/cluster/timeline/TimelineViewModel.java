@@ -1,0 +1,124 @@
+package io.e3fx.app.cluster.timeline;
+
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Instant;
+import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.util.Subscription;
+
+/**
+ * Records the history of a cluster for as long as its tab is open, whichever keyspace or page is shown, and runs the write
+ * probe. Confined to the FX thread.
+ */
+public final class TimelineViewModel implements AutoCloseable {
+
+    private final Scheduler clock;
+    private final History history = new History();
+    private final BooleanProperty probing = new SimpleBooleanProperty();
+    private final ObjectProperty<Instant> updated;
+    private final ObjectProperty<Optional<EtcdException>> rejection = new SimpleObjectProperty<>(Optional.empty());
+    private Optional<KeyspaceSession> session = Optional.empty();
+    private Optional<ProbeLoop> loop = Optional.empty();
+    private Subscription polls = Subscription.EMPTY;
+    private int shownViewCount;
+
+    /**
+     * Records nothing until {@link #follow}.
+     *
+     * @param isLocal whether this app runs the cluster; only then is the write probe enabled by default
+     */
+    public TimelineViewModel(boolean isLocal, Scheduler clock) {
+        this.clock = clock;
+        updated = new SimpleObjectProperty<>(clock.instant());
+        probing.set(isLocal);
+        probing.subscribe((_, _) -> restartProbe());
+    }
+
+    /** Continues the history with the polls of the given session. */
+    public void follow(KeyspaceSession polling, MembersViewModel members) {
+        if (session.equals(Optional.of(polling))) {
+            return;
+        }
+        polls.unsubscribe();
+        history.switchKeyspace();
+        session = Optional.of(polling);
+        // Not a change listener: a poll that finds nothing new still extends the lanes.
+        var _ = members.cardsProperty().get();
+        polls = members.cardsProperty().subscribe(() -> record(members));
+        restartProbe();
+    }
+
+    @Override
+    public void close() {
+        polls.unsubscribe();
+        session = Optional.empty();
+        restartProbe();
+    }
+
+    History history() {
+        return history;
+    }
+
+    /** The time of the last poll. Observe it to be notified of changes to the history. */
+    ObservableValue<Instant> updatedProperty() {
+        return updated;
+    }
+
+    /** Whether the user wants the write probe. */
+    BooleanProperty probingProperty() {
+        return probing;
+    }
+
+    /** Why the write probe has stopped. */
+    ObservableValue<Optional<EtcdException>> rejectionProperty() {
+        return rejection;
+    }
+
+    /** Raises the rate of the probe until the subscription is cancelled. */
+    Subscription whileShown() {
+        countShown(1);
+        return () -> countShown(-1);
+    }
+
+    private void countShown(int change) {
+        shownViewCount += change;
+        loop.ifPresent(probes -> probes.setShown(shownViewCount > 0));
+    }
+
+    private void record(MembersViewModel members) {
+        Instant now = clock.instant();
+        boolean hasChanged = history.record(new Observation(
+                now,
+                members.clusterProperty().get(),
+                members.cardsProperty().get(),
+                members.faultsProperty().get()));
+        loop.ifPresent(probes -> {
+            probes.drain().forEach(history::record);
+            rejection.set(probes.rejection());
+            if (hasChanged) {
+                probes.clusterChanged();
+            }
+        });
+        updated.set(now);
+    }
+
+    private void restartProbe() {
+        loop.ifPresent(probes -> {
+            probes.close();
+            probes.drain().forEach(history::record);
+        });
+        rejection.set(Optional.empty());
+        loop = session.filter(open -> probing.get() && open.writeRule().allowsWrites())
+                .flatMap(KeyspaceSession::writeProbe)
+                .map(probe -> new ProbeLoop(probe, clock));
+        countShown(0);
+        loop.ifPresent(ProbeLoop::start);
+    }
+}

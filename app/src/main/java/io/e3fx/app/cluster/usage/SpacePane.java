@@ -1,0 +1,62 @@
+package io.e3fx.app.cluster.usage;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.launcher.usage.Space;
+import io.e3fx.text.Sizes;
+import javafx.geometry.Orientation;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedBar;
+
+/** The parts of a database as a bar with a legend. The bar includes the remaining quota unless that would hide the parts. */
+final class SpacePane extends VBox {
+    private static final double MIN_VISIBLE_SHARE = 0.1;
+
+    private static final class Segment extends SegmentedBar.Segment {
+        final String id;
+
+        Segment(String id, long bytes) {
+            super((double) bytes);
+            this.id = id;
+        }
+    }
+
+    SpacePane(Space space, String title, StorageTexts texts) {
+        getStyleClass().add("panel-head");
+        Label heading = Nodes.paragraph(title);
+        SegmentedBar<Segment> bar = new SegmentedBar<>();
+        bar.setSegmentViewFactory(segment -> swatch(segment.id));
+        bar.setOrientation(Orientation.HORIZONTAL);
+        bar.setMouseTransparent(true);
+        bar.setFocusTraversable(false);
+        bar.setAccessibleText(title);
+        FlowPane legend = new FlowPane();
+        legend.getStyleClass().add("storage-legend");
+        for (Space.Part part : space.parts()) {
+            add(bar, legend, new Segment(StorageTexts.id(part.kind()), part.bytes()), texts.part(part));
+        }
+        space.limitBytes().ifPresent(limit -> {
+            long left = Math.max(0, limit - space.databaseBytes());
+            String text = texts.get("part.left", Sizes.text(left));
+            if ((double) space.databaseBytes() / limit >= MIN_VISIBLE_SHARE) {
+                add(bar, legend, new Segment("left", left), text);
+            } else {
+                legend.getChildren().add(new Label(text));
+            }
+        });
+        getChildren().addAll(heading, bar, legend);
+    }
+
+    private static void add(SegmentedBar<Segment> bar, FlowPane legend, Segment segment, String text) {
+        bar.getSegments().add(segment);
+        legend.getChildren().add(new Label(text, swatch(segment.id)));
+    }
+
+    private static Region swatch(String id) {
+        Region swatch = new Region();
+        swatch.getStyleClass().addAll("space-part", "space-" + id);
+        return swatch;
+    }
+}

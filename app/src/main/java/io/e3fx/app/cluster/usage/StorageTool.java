@@ -1,0 +1,90 @@
+package io.e3fx.app.cluster.usage;
+
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.launcher.usage.SnapshotUsage;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.layout.StackPane;
+
+/** The Storage page. Confined to the FX thread. */
+public final class StorageTool implements Tool {
+    private static final String ID = "storage";
+
+    /** Opens the page. */
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL);
+
+    public static final List<AppCommand> COMMANDS = List.of(OPEN);
+
+    private final Page page;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    public StorageTool(Page page) {
+        this.page = page;
+    }
+
+    /** The content is built when it is first shown. */
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        StackPane holder = new StackPane();
+        holder.sceneProperty().subscribe(scene -> {
+            if (scene != null && holder.getChildren().isEmpty()) {
+                holder.getChildren()
+                        .add(source().map(source -> view(source, commands)).orElseGet(() -> unsupported(commands)));
+            }
+        });
+        panes.addPage(ID, page.text("storage.title"), Icon.STORAGE, holder);
+        commands.on(OPEN, () -> panes.open(ID));
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private Optional<StorageViewModel.Source> source() {
+        KeyspaceSession session = page.cluster().session();
+        Bytes prefix = session.access().start().prefix();
+        char separator = session.access().separator();
+        return session.snapshot()
+                .<StorageViewModel.Source>map(index -> _ -> SnapshotUsage.of(index, prefix, separator))
+                .or(() -> session.usageScan().map(scan -> progress -> scan.run(prefix, separator, progress)));
+    }
+
+    private Node view(StorageViewModel.Source source, CommandTable commands) {
+        boolean isSnapshot = page.cluster().session().snapshot().isPresent();
+        StorageViewModel model = new StorageViewModel(source, page.context().background());
+        subscriptions.add(model::cancel);
+        if (isSnapshot) {
+            model.start();
+        }
+        StorageTexts texts =
+                new StorageTexts(page.context().texts(), page.context().failureMessages());
+        return new StorageView(model, isSnapshot, texts, name -> {
+            Key key = Key.of(name, page.cluster().session().access().separator());
+            commands.run(AppCommand.FOCUS_TREE);
+            page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
+        });
+    }
+
+    private Node unsupported(CommandTable commands) {
+        EmptyState empty = new EmptyState();
+        empty.display(
+                Icon.STORAGE,
+                page.text("storage.title"),
+                page.text("storage.v2"),
+                Nodes.button(Icon.KEY, page.text("storage.showV3"), () -> commands.run(AppCommand.OTHER_API)));
+        return empty;
+    }
+}

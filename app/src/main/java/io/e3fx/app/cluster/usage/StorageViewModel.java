@@ -1,0 +1,74 @@
+package io.e3fx.app.cluster.usage;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.EtcdException;
+import io.e3fx.launcher.usage.ClusterScan;
+import io.e3fx.launcher.usage.Usage;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.util.Subscription;
+
+/** Runs one scan at a time, and keeps the result of the last complete one. Confined to the FX thread. */
+final class StorageViewModel {
+    /** Measures a cluster or a snapshot. Blocks. */
+    interface Source {
+        Usage read(ClusterScan.Progress progress) throws EtcdException, InterruptedException;
+    }
+
+    sealed interface State {
+        record Idle() implements State {}
+
+        record Scanning(long keys, long knownKeys) implements State {}
+
+        record Failed(EtcdException problem) implements State {}
+    }
+
+    private final Source source;
+    private final Background background;
+    private final ObjectProperty<State> state = new SimpleObjectProperty<>(new State.Idle());
+    private final ObjectProperty<Optional<Usage>> usage = new SimpleObjectProperty<>(Optional.empty());
+    private Subscription running = Subscription.EMPTY;
+
+    /** Distinguishes late progress reports of a cancelled scan from those of the next one. */
+    private int generation;
+
+    StorageViewModel(Source source, Background background) {
+        this.source = source;
+        this.background = background;
+    }
+
+    ReadOnlyObjectProperty<State> stateProperty() {
+        return state;
+    }
+
+    ReadOnlyObjectProperty<Optional<Usage>> usageProperty() {
+        return usage;
+    }
+
+    void start() {
+        cancel();
+        int scan = generation;
+        state.set(new State.Scanning(0, 0));
+        ClusterScan.Progress progress =
+                (keys, knownKeys) -> background.mailbox().post(() -> {
+                    if (scan == generation) {
+                        state.set(new State.Scanning(keys, knownKeys));
+                    }
+                });
+        running = background.request(
+                () -> source.read(progress), this::finish, failure -> state.set(new State.Failed(failure)));
+    }
+
+    void cancel() {
+        generation++;
+        running.unsubscribe();
+        state.set(new State.Idle());
+    }
+
+    private void finish(Usage measured) {
+        usage.set(Optional.of(measured));
+        state.set(new State.Idle());
+    }
+}

@@ -1,0 +1,248 @@
+package io.e3fx.app.cluster.usage;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import io.e3fx.launcher.usage.UsageNode;
+import io.e3fx.text.Sizes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import javafx.geometry.VPos;
+import javafx.scene.canvas.Canvas;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.Tooltip;
+import javafx.scene.control.TreeItem;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.text.Text;
+
+/**
+ * Two levels below the prefix that is selected in the tree, as a treemap. A click selects a tile in the tree, which drills down;
+ * the arrow keys, Enter and Backspace do the same.
+ */
+final class TreemapPane extends BorderPane {
+    private static final double PADDING = 4;
+    private static final double MIN_LABEL_WIDTH = 36;
+
+    private final UsageTable tree;
+    private final StorageTexts texts;
+    private final Canvas canvas = new Canvas();
+    private final Pane area = new Pane(canvas);
+    private final Label path = Nodes.label("", "section-title");
+    private final Button up;
+    private final Tooltip tooltip = new Tooltip();
+    private final Text textInk = ink("text");
+    private final Text gapInk = ink("gap");
+    private final Text prefixInk = ink("prefix");
+    private final Text tileInk = ink("tile");
+    private final Text otherInk = ink("other");
+    private final Text ruler = new Text();
+
+    /** The children of {@link #shown}, largest first. */
+    private List<Placed> outer = List.of();
+
+    private final List<Placed> inner = new ArrayList<>();
+    private TreeItem<UsageNode> shown;
+    private int cursor;
+
+    private record Placed(TreeItem<UsageNode> item, Tile tile) {}
+
+    TreemapPane(UsageTable tree, boolean hasHistory, StorageTexts texts) {
+        this.tree = tree;
+        this.texts = texts;
+        this.shown = tree.getRoot();
+        getStyleClass().add("treemap");
+        setMinSize(0, 0);
+        up = Nodes.iconButton(Icon.CHEVRON_UP, texts.get("up"), this::goUp);
+        up.setId("storage-up");
+        path.setId("storage-path");
+        path.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
+        path.setTooltip(new Tooltip());
+        Label measure = Nodes.label(texts.get(hasHistory ? "area.history" : "area"), "remark");
+        measure.setMinWidth(USE_PREF_SIZE);
+        HBox head = new HBox(up, path, Nodes.spacer(), measure);
+        head.getStyleClass().add("treemap-head");
+        setTop(head);
+        setCenter(area);
+        canvas.setId("storage-treemap");
+        canvas.setManaged(false);
+        canvas.setFocusTraversable(true);
+        canvas.setAccessibleHelp(texts.get("treemap.help"));
+        canvas.setOnKeyPressed(this::press);
+        canvas.setOnMouseClicked(this::click);
+        canvas.setOnMouseMoved(move -> at(inner, move)
+                .or(() -> at(outer, move))
+                .ifPresent(placed -> tooltip.setText(texts.details(placed.item.getValue()))));
+        Tooltip.install(canvas, tooltip);
+        canvas.focusedProperty().subscribe((_, _) -> draw());
+        area.layoutBoundsProperty().subscribe((_, _) -> draw());
+        for (Text ink : List.of(textInk, gapInk, prefixInk, tileInk, otherInk)) {
+            ink.fillProperty().subscribe((_, _) -> draw());
+            area.getChildren().add(ink);
+        }
+        textInk.fontProperty().subscribe((_, _) -> draw());
+        tree.getSelectionModel().selectedItemProperty().subscribe(item -> show(item == null ? shown : item));
+    }
+
+    /** An invisible node through which the canvas gets a colour from the style sheet. */
+    private static Text ink(String name) {
+        Text ink = new Text();
+        ink.getStyleClass().add("ink-" + name);
+        ink.setVisible(false);
+        ink.setManaged(false);
+        return ink;
+    }
+
+    private void show(TreeItem<UsageNode> selected) {
+        shown = selected.isLeaf() && selected.getParent() != null ? selected.getParent() : selected;
+        cursor = Math.max(0, largestFirst(shown).indexOf(selected));
+        path.setText(texts.name(shown.getValue(), Bytes.EMPTY));
+        path.getTooltip().setText(texts.details(shown.getValue()));
+        tooltip.setText(texts.details(shown.getValue()));
+        up.setDisable(shown.getParent() == null);
+        draw();
+    }
+
+    private void goUp() {
+        Optional.ofNullable(shown.getParent()).ifPresent(tree::reveal);
+    }
+
+    private void click(MouseEvent click) {
+        canvas.requestFocus();
+        at(outer, click).ifPresent(placed -> {
+            if (click.getClickCount() == 1) {
+                tree.reveal(placed.item);
+            } else if (placed.item.equals(tree.getSelectionModel().getSelectedItem())) {
+                tree.open(placed.item.getValue());
+            }
+        });
+    }
+
+    private void press(KeyEvent press) {
+        if (outer.isEmpty() || press.isAltDown() || press.isShortcutDown()) {
+            return;
+        }
+        switch (press.getCode()) {
+            case RIGHT, DOWN -> cursor = Math.min(cursor + 1, outer.size() - 1);
+            case LEFT, UP -> cursor = Math.max(cursor - 1, 0);
+            case BACK_SPACE -> goUp();
+            case ENTER -> {
+                TreeItem<UsageNode> item = outer.get(cursor).item;
+                tree.reveal(item);
+                tree.open(item.getValue());
+            }
+            default -> {
+                return;
+            }
+        }
+        press.consume();
+        draw();
+    }
+
+    private static Optional<Placed> at(List<Placed> tiles, MouseEvent pointer) {
+        return tiles.stream()
+                .filter(placed -> placed.tile.contains(pointer.getX(), pointer.getY()))
+                .findFirst();
+    }
+
+    /** Sorts explicitly, because the tree reorders the children by its own sort column. */
+    private static List<TreeItem<UsageNode>> largestFirst(TreeItem<UsageNode> parent) {
+        return parent.getChildren().stream()
+                .sorted(Comparator.comparingLong(item -> -item.getValue().totalBytes()))
+                .toList();
+    }
+
+    private static List<Placed> place(TreeItem<UsageNode> parent, Tile space) {
+        List<TreeItem<UsageNode>> items = largestFirst(parent);
+        List<Tile> tiles = space.squarify(
+                items.stream().mapToLong(item -> item.getValue().totalBytes()).toArray());
+        return IntStream.range(0, items.size())
+                .mapToObj(i -> new Placed(items.get(i), tiles.get(i)))
+                .toList();
+    }
+
+    private void draw() {
+        canvas.setWidth(area.getWidth());
+        canvas.setHeight(area.getHeight());
+        GraphicsContext pen = canvas.getGraphicsContext2D();
+        pen.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
+        pen.setFont(textInk.getFont());
+        pen.setTextBaseline(VPos.TOP);
+        ruler.setFont(textInk.getFont());
+        double headHeight = ruler.getLayoutBounds().getHeight() + 2 * PADDING;
+        outer = place(shown, new Tile(0, 0, Math.max(1, area.getWidth()), Math.max(1, area.getHeight())));
+        inner.clear();
+        for (Placed placed : outer) {
+            Tile tile = placed.tile;
+            boolean isOpen = !placed.item.isLeaf() && tile.width() > MIN_LABEL_WIDTH && tile.height() > 2 * headHeight;
+            paint(pen, placed, isOpen ? prefixInk : tileInk, headHeight);
+            if (isOpen) {
+                inner.addAll(place(
+                        placed.item,
+                        new Tile(
+                                tile.x() + PADDING,
+                                tile.y() + headHeight,
+                                tile.width() - 2 * PADDING,
+                                tile.height() - headHeight - PADDING)));
+            }
+        }
+        inner.forEach(placed -> paint(pen, placed, tileInk, headHeight));
+        if (!outer.isEmpty()) {
+            markCursor(pen, outer.get(cursor));
+        }
+    }
+
+    private void markCursor(GraphicsContext pen, Placed current) {
+        canvas.setAccessibleText(texts.get("treemap", texts.details(current.item.getValue())));
+        if (canvas.isFocused() || current.item.equals(tree.getSelectionModel().getSelectedItem())) {
+            Tile tile = current.tile;
+            pen.setStroke(textInk.getFill());
+            pen.setLineWidth(2);
+            pen.strokeRect(tile.x() + 1, tile.y() + 1, Math.max(1, tile.width() - 2), Math.max(1, tile.height() - 2));
+        }
+    }
+
+    private void paint(GraphicsContext pen, Placed placed, Text ink, double headHeight) {
+        Tile tile = placed.tile;
+        UsageNode node = placed.item.getValue();
+        pen.setFill((node.kind() == UsageNode.Kind.OTHER ? otherInk : ink).getFill());
+        pen.fillRect(tile.x(), tile.y(), tile.width(), tile.height());
+        pen.setStroke(gapInk.getFill());
+        pen.setLineWidth(1);
+        pen.strokeRect(tile.x(), tile.y(), tile.width(), tile.height());
+        if (tile.width() > MIN_LABEL_WIDTH && tile.height() > headHeight) {
+            String name = tree.name(placed.item);
+            String whole = name + "  " + Sizes.text(node.totalBytes());
+            double maxWidth = tile.width() - 2 * PADDING;
+            pen.setFill(textInk.getFill());
+            pen.fillText(
+                    width(whole) <= maxWidth ? whole : shortened(name, maxWidth),
+                    tile.x() + PADDING,
+                    tile.y() + PADDING);
+        }
+    }
+
+    private String shortened(String name, double maxWidth) {
+        String text = name;
+        int length = name.codePointCount(0, name.length());
+        while (length > 0 && width(text) > maxWidth) {
+            length = Math.min(length - 1, (int) (length * maxWidth / width(text)));
+            text = name.substring(0, name.offsetByCodePoints(0, length)) + "\u2026";
+        }
+        return text;
+    }
+
+    private double width(String text) {
+        ruler.setText(text);
+        return ruler.getLayoutBounds().getWidth();
+    }
+}

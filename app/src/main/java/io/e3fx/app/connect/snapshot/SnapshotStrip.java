@@ -1,0 +1,73 @@
+package io.e3fx.app.connect.snapshot;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.session.SnapshotSummary;
+import io.e3fx.icons.Icon;
+import io.e3fx.text.Sizes;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The strip above every page of a snapshot's tab, with a summary and the snapshot's actions. */
+public final class SnapshotStrip extends VBox {
+
+    /**
+     * Shows the summary.
+     *
+     * @param compare the command that compares keys with another tab
+     */
+    public SnapshotStrip(SnapshotSummary snapshot, CommandTable commands, AppCommand compare, Texts texts) {
+        Label file = Nodes.label(texts.get("snapshot.file", snapshot.path()), "banner-title");
+        file.setId("snapshot-file");
+        file.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        file.setTooltip(new Tooltip(snapshot.path().toString()));
+        Label facts = Nodes.paragraph(
+                texts.get(
+                        "snapshot.facts",
+                        snapshot.revision(),
+                        snapshot.compactedRevision(),
+                        Sizes.text(snapshot.databaseBytes()),
+                        snapshot.keyCount()),
+                "remark");
+        facts.setId("snapshot-facts");
+        VBox words = new VBox(file, facts);
+        words.setMinWidth(0);
+        HBox.setHgrow(words, Priority.ALWAYS);
+        Button restore = button(Icon.HISTORY, AppCommand.RESTORE_KEYS, commands, texts);
+        restore.getStyleClass().add(Styles.ACCENT);
+        HBox strip = new HBox(
+                words,
+                restore,
+                button(Icon.COPY, compare, commands, texts),
+                button(Icon.START, AppCommand.LOCAL_COPY, commands, texts));
+        strip.setAlignment(Pos.CENTER_LEFT);
+        strip.getStyleClass().add("strip");
+        Banner laterWrites = new Banner();
+        laterWrites.setId("snapshot-later-writes");
+        LaterWritesBanner.show(laterWrites, snapshot.laterWrites(), texts);
+        getChildren().addAll(strip, laterWrites);
+        if (!snapshot.hasHash()) {
+            Banner warning = new Banner();
+            warning.setId("snapshot-unverified");
+            warning.display(Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
+            getChildren().add(warning);
+        }
+    }
+
+    private static Button button(Icon icon, AppCommand command, CommandTable commands, Texts texts) {
+        Button button = Nodes.button(icon, texts.get(command.text()), () -> commands.run(command), Styles.SMALL);
+        button.setId("snapshot-" + command.name());
+        button.setMinWidth(USE_PREF_SIZE);
+        return button;
+    }
+}

@@ -1,0 +1,65 @@
+package io.e3fx.app.copyas;
+
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.v2.KeyRequests;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v3.KeyCalls;
+import java.util.Optional;
+
+/** The requests for operations on keys in one API, to be shown by {@link RequestText}. */
+public record ApiRequests(ApiVersion api) {
+
+    /** The requests of this connection's API. */
+    public static ApiRequests to(ConnectionSettings access) {
+        return new ApiRequests(access.api());
+    }
+
+    /** Reads a key. */
+    public RawRequest read(Key key) {
+        return switch (api) {
+            case V2 -> KeyRequests.read(key);
+            case V3 -> KeyCalls.read(key);
+        };
+    }
+
+    /** Reads the contents of a directory. */
+    public RawRequest readBelow(Key directory) {
+        return switch (api) {
+            case V2 -> KeyRequests.read(directory);
+            case V3 -> KeyCalls.readBelow(directory);
+        };
+    }
+
+    /** Waits for changes below a directory. */
+    public RawRequest watch(Key directory) {
+        return switch (api) {
+            case V2 -> KeyRequests.watch(directory);
+            case V3 -> KeyCalls.watchBelow(directory);
+        };
+    }
+
+    /** Writes a key if it has not changed since it was read, keeping its TTL. */
+    public Optional<RawRequest> save(KeyNode node, Bytes value) {
+        return switch (api) {
+            case V2 -> Optional.of(KeyRequests.save(node, value));
+            case V3 ->
+                KeyCalls.of(new Write.Put(
+                        node.key(), value, new Ttl.Unchanged(Optional.empty()), Guard.modRevision(node.modRevision())));
+        };
+    }
+
+    /** Changes a key; absent when the API has no single request for it. */
+    public Optional<RawRequest> of(Write write) {
+        return switch (api) {
+            case V2 -> Optional.of(KeyRequests.of(write));
+            case V3 -> KeyCalls.of(write);
+        };
+    }
+}

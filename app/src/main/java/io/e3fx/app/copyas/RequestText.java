@@ -1,0 +1,246 @@
+package io.e3fx.app.copyas;
+
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.requests.Secrets;
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.tls.TlsFiles;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Formats requests to one cluster as POSIX shell commands. A command names the user and prompts for the password, so it
+ * never contains a secret. Immutable.
+ *
+ * @param user empty for anonymous requests
+ * @param tls the TLS files; empty to use the program's defaults
+ * @param ssh the host that the commands must run on, named in a leading comment; empty for this machine
+ */
+public record RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls, Optional<SshHost> ssh) {
+
+    /** The programs that a request can be formatted for. */
+    public enum Program {
+        CURL,
+        ETCDCTL,
+        HTTPIE
+    }
+
+    private static final String VALUE = "value";
+    private static final String FORM_TYPE = "Content-Type:application/x-www-form-urlencoded";
+    private static final char NUL = '\0';
+
+    /** Creates a formatter for a cluster without an SSH tunnel. */
+    public RequestText(Endpoint endpoint, Optional<String> user, Optional<TlsFiles> tls) {
+        this(endpoint, user, tls, Optional.empty());
+    }
+
+    /** Creates a formatter without credentials or TLS files. */
+    public RequestText(Endpoint endpoint) {
+        this(endpoint, Optional.empty(), Optional.empty());
+    }
+
+    /** Creates a formatter for one member, with the connection's settings. */
+    public static RequestText to(ConnectionSettings access, Endpoint endpoint) {
+        return new RequestText(
+                endpoint,
+                access.credentials().map(Credentials::user),
+                access.tls().map(ConnectionSettings.Tls::files),
+                access.sshHost());
+    }
+
+    /** Formats the request for the program; empty if the program has no equivalent command. */
+    public Optional<String> line(Program program, RawRequest request) {
+        return switch (program) {
+            case CURL -> Optional.of(curl(request));
+            case ETCDCTL -> etcdctl(request);
+            case HTTPIE -> Optional.of(httpie(request));
+        };
+    }
+
+    public String curl(RawRequest request) {
+        return where() + curlLine(request);
+    }
+
+    private String curlLine(RawRequest plain) {
+        RawRequest request = Secrets.masked(plain);
+        List<String> words = new ArrayList<>(List.of("curl", "-L"));
+        words.add(url(request));
+        switch (request.method()) {
+            case "GET" -> {}
+            case "HEAD" -> words.add("-I");
+            default -> words.add("-X" + request.method());
+        }
+        request.body().ifPresent(body -> {
+            switch (body) {
+                case RawRequest.Body.Form form -> fields(form).forEach(field -> addData(words, field));
+                case RawRequest.Body.Json json ->
+                    words.addAll(List.of("-H", "Content-Type: application/json", "-d", json.text()));
+            }
+        });
+        List<String> files = new ArrayList<>(tlsFiles("--cacert", "--cert", "--key"));
+        if (tls.isPresent() && tls.get().check() == TlsFiles.Check.OFF) {
+            files.add("-k");
+        }
+        if (isV3(request)) {
+            words.addAll(files);
+            return steps(request)
+                    .gateway(
+                            line(words),
+                            line(with(List.of("curl", "-sL", "-d", "@-"), files)),
+                            endpoint + "/v3",
+                            "-H \"Authorization: ");
+        }
+        user.ifPresent(name -> words.addAll(List.of("-u", name)));
+        words.addAll(files);
+        return line(words);
+    }
+
+    public String httpie(RawRequest request) {
+        return where() + httpieLine(request);
+    }
+
+    private String httpieLine(RawRequest plain) {
+        RawRequest request = Secrets.masked(plain);
+        List<String> words = new ArrayList<>(List.of("http"));
+        boolean isV3 = isV3(request);
+        user.filter(_ -> !isV3).ifPresent(name -> words.addAll(List.of("-a", name)));
+        if (request.path().equals("/v3/watch")) {
+            words.add("--stream");
+        }
+        List<String> files = tlsFiles("--verify", "--cert", "--cert-key");
+        words.addAll(files);
+        List<String> items = new ArrayList<>();
+        if (request.body().isPresent()) {
+            switch (request.body().get()) {
+                case RawRequest.Body.Form form
+                when isPlainForHttpie(form) -> {
+                    words.add("--form");
+                    fields(form).forEach(field -> items.add(field.getKey() + "=" + field.getValue()));
+                }
+                case RawRequest.Body.Form _ -> {
+                    words.addAll(List.of("--raw", request.bodyText().orElse("")));
+                    items.add(FORM_TYPE);
+                }
+                case RawRequest.Body.Json json -> words.addAll(List.of("--raw", json.text()));
+            }
+        }
+        words.add(request.method());
+        words.add(url(request));
+        words.addAll(items);
+        return isV3
+                ? steps(request)
+                        .gateway(
+                                line(words),
+                                line(with(with(List.of("http", "-b"), files), List.of("POST"))),
+                                endpoint + "/v3",
+                                "\"Authorization:")
+                : line(words);
+    }
+
+    /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
+    public Optional<String> etcdctl(RawRequest request) {
+        return etcdctlLine(request).map(line -> where() + line);
+    }
+
+    private Optional<String> etcdctlLine(RawRequest request) {
+        if (isV3(request)) {
+            List<String> words = new ArrayList<>(List.of("etcdctl"));
+            words.addAll(List.of("--endpoints", endpoint.toString()));
+            user.ifPresent(name -> words.addAll(List.of("--user", name)));
+            words.addAll(tlsFiles("--cacert", "--cert", "--key"));
+            return EtcdctlV3Command.of(request)
+                    .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
+        }
+        return EtcdctlCommand.of(request)
+                .filter(command -> command.stream().noneMatch(word -> word.indexOf(NUL) >= 0))
+                .map(command -> {
+                    List<String> words = new ArrayList<>(List.of("etcdctl"));
+                    words.addAll(List.of("--endpoints", endpoint.toString()));
+                    user.ifPresent(name -> words.addAll(List.of("--username", name)));
+                    words.addAll(tlsFiles("--ca-file", "--cert-file", "--key-file"));
+                    words.addAll(command);
+                    return "ETCDCTL_API=2 " + line(words);
+                });
+    }
+
+    private String where() {
+        String files = tlsFiles("", "", "").isEmpty() ? "" : ", with the paths of the TLS files there";
+        return ssh.map(host -> "# Run on the SSH host " + host + files + "\n").orElse("");
+    }
+
+    private String url(RawRequest request) {
+        return endpoint + request.target();
+    }
+
+    private static boolean isV3(RawRequest request) {
+        return request.path().startsWith("/v3/");
+    }
+
+    private ShellSteps steps(RawRequest request) {
+        return new ShellSteps(request, user);
+    }
+
+    private List<String> tlsFiles(String ca, String certificate, String key) {
+        List<String> words = new ArrayList<>();
+        tls.ifPresent(files -> {
+            addFile(words, ca, files.trustedCa());
+            addFile(words, certificate, files.certificate());
+            addFile(words, key, files.key());
+        });
+        return words;
+    }
+
+    private static void addFile(List<String> words, String option, Optional<Path> file) {
+        file.ifPresent(path -> words.addAll(List.of(option, path.toString())));
+    }
+
+    private static List<String> with(List<String> words, List<String> more) {
+        return Stream.concat(words.stream(), more.stream()).toList();
+    }
+
+    /**
+     * Passes simple values unencoded. A value with a NUL byte is encoded here, because an argument cannot contain one.
+     */
+    private static void addData(List<String> words, Map.Entry<String, String> field) {
+        String value = field.getValue();
+        String name = field.getKey() + "=";
+        if (value.matches("[A-Za-z0-9._:/-]*")) {
+            words.addAll(List.of("-d", name + value));
+        } else if (value.indexOf(NUL) >= 0) {
+            words.addAll(List.of("-d", name + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+        } else {
+            words.addAll(List.of("--data-urlencode", name + value));
+        }
+    }
+
+    /** Whether the fields avoid HTTPie's special item syntax: files, other item types and backslash escapes. */
+    private static boolean isPlainForHttpie(RawRequest.Body.Form form) {
+        return form.parameters().entrySet().stream()
+                .allMatch(field ->
+                        field.getKey().matches("[A-Za-z]+") && !field.getValue().matches("(?s)[=@].*|.*[\\\\\0].*"));
+    }
+
+    /** Puts the {@code value} field first, as is customary. */
+    private static List<Map.Entry<String, String>> fields(RawRequest.Body.Form form) {
+        return Stream.concat(
+                        form.parameters().entrySet().stream()
+                                .filter(f -> f.getKey().equals(VALUE)),
+                        form.parameters().entrySet().stream()
+                                .filter(f -> !f.getKey().equals(VALUE)))
+                .toList();
+    }
+
+    private static String line(List<String> words) {
+        return words.stream().map(Quoting::sh).collect(Collectors.joining(" "));
+    }
+}

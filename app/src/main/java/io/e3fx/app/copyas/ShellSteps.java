@@ -1,0 +1,80 @@
+package io.e3fx.app.copyas;
+
+import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.client.http.RawRequest;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The shell steps that precede a v3 request: prompt for the password, log in, and grant a new lease, which the request
+ * encodes as a negative TTL in seconds ({@link io.e3fx.client.v3.KeyCalls}). Immutable.
+ *
+ * @param user empty for anonymous requests
+ */
+public record ShellSteps(RawRequest request, Optional<String> user) {
+
+    private static final Pattern NEW_LEASE = Pattern.compile("\"lease\":\"-([0-9]+)\"");
+
+    /**
+     * Builds a command for the JSON gateway. Responses are parsed with {@code sed}, which is available everywhere.
+     *
+     * @param line the command without authentication
+     * @param post a command that posts its input to the URL appended to it and prints the response
+     * @param url the gateway's base URL
+     * @param header the text that precedes the token
+     */
+    String gateway(String line, String post, String url, String header) {
+        String asUser = user.isPresent() ? " " + header + "$TOKEN\"" : "";
+        StringBuilder steps = new StringBuilder();
+        user.ifPresent(name -> steps.append("TOKEN=$({ ")
+                .append(promptForPassword(name))
+                .append("; } | sed ")
+                .append(Quoting.sh(credentials(name)))
+                .append(" | %s %s/auth/authenticate".formatted(post, url))
+                .append(" | sed 's/.*\"token\":\"\\([^\"]*\\).*/\\1/'); "));
+        Matcher lease = NEW_LEASE.matcher(line);
+        if (!lease.find()) {
+            return steps + line + asUser;
+        }
+        steps.append("LEASE=$(echo '{\"TTL\":%s}'".formatted(lease.group(1)))
+                .append(" | %s %s/lease/grant%s".formatted(post, url, asUser))
+                .append(" | sed 's/.*\"ID\":\"\\([0-9]*\\).*/\\1/'); ");
+        return steps + lease.replaceAll("\"lease\":\"'\\$LEASE'\"") + asUser;
+    }
+
+    /**
+     * Builds an etcdctl command. etcdctl can prompt for the password itself only if it reads no other input.
+     *
+     * @param program the etcdctl invocation up to the subcommand
+     */
+    String etcdctl(String program, EtcdctlV3Command command) {
+        String line = program + " " + String.join(" ", command.words());
+        if (!command.input().isEmpty()) {
+            line = "printf '%s\\n' " + String.join(" ", command.input()) + " | " + line;
+        }
+        Matcher lease = NEW_LEASE.matcher(request.bodyText().orElse(""));
+        boolean isGranted = lease.find();
+        if (isGranted) {
+            line = "LEASE=$(%s lease grant %s | cut -d' ' -f2); ".formatted(program, lease.group(1)) + line;
+        }
+        boolean isAsked = user.isPresent() && (isGranted || !command.input().isEmpty());
+        return isAsked
+                ? "(ETCDCTL_PASSWORD=$(%s); export ETCDCTL_PASSWORD; %s)".formatted(promptForPassword(user.get()), line)
+                : line;
+    }
+
+    private static String promptForPassword(String user) {
+        return "printf %s >&2; stty -echo; head -n 1; stty echo; echo >&2"
+                .formatted(Quoting.sh("Password of " + user.replace("%", "%%") + ": "));
+    }
+
+    /** Returns a sed script that turns a password into the gateway's login request. */
+    private static String credentials(String user) {
+        String json = JsonObject.EMPTY.with("name", user).toString();
+        String start = json.substring(0, json.length() - 1);
+        return "s/[\"\\\\]/\\\\&/g; s/.*/%s,\"password\":\"&\"}/"
+                .formatted(start.replace("\\", "\\\\").replace("/", "\\/"));
+    }
+}

@@ -1,0 +1,164 @@
+package io.e3fx.app.copyas;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Splits a command line as a POSIX shell does, without running or expanding anything. Unlike in a shell, an ampersand
+ * inside a word is literal, because users often forget to quote URLs. Stateless.
+ */
+public final class ShellWords {
+
+    /**
+     * One command.
+     *
+     * @param words the program and its arguments
+     * @param isRedirected whether its output goes into a file or another program
+     */
+    record Command(List<String> words, boolean isRedirected) {}
+
+    /** Thrown when the line uses shell syntax beyond plain words and quoting. */
+    static final class UnsupportedSyntaxException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnsupportedSyntaxException(String what) {
+            super(what);
+        }
+    }
+
+    private static final String SPECIAL = "|&;<()`$";
+    private static final String NEXT_PROMPT = "> ";
+    private static final String ESCAPED_IN_DOUBLE_QUOTES = "$`\"\\";
+
+    private final String line;
+    private final List<String> words = new ArrayList<>();
+    private final StringBuilder word = new StringBuilder();
+    private boolean isInWord;
+    private boolean isRedirected;
+    private boolean isFileNext;
+    private int at;
+
+    private ShellWords(String line) {
+        this.line = line;
+    }
+
+    /**
+     * Returns the first command of the line, ignoring everything after a pipe.
+     *
+     * @throws UnsupportedSyntaxException with the unsupported metacharacter or the unterminated quote as its message
+     */
+    static Command split(String line) throws UnsupportedSyntaxException {
+        return new ShellWords(line).split();
+    }
+
+    private Command split() throws UnsupportedSyntaxException {
+        while (at < line.length() && !isPipe()) {
+            char c = line.charAt(at++);
+            switch (c) {
+                case ' ', '\t', '\n', '\r' -> end();
+                case '\'' -> singleQuotes();
+                case '"' -> doubleQuotes();
+                case '\\' -> backslash();
+                case '>' -> redirect();
+                default -> {
+                    if (SPECIAL.indexOf(c) >= 0 && !(c == '&' && isInsideWord())) {
+                        throw new UnsupportedSyntaxException(String.valueOf(c));
+                    }
+                    add(c);
+                }
+            }
+        }
+        end();
+        return new Command(words, isRedirected);
+    }
+
+    private boolean isPipe() {
+        boolean isPipe = line.charAt(at) == '|' && !line.startsWith("||", at);
+        isRedirected |= isPipe;
+        return isPipe;
+    }
+
+    /** Skips a redirection, including its target and a preceding file descriptor: {@code 2>&1}. */
+    private void redirect() {
+        if (word.chars().allMatch(Character::isDigit)) {
+            word.setLength(0);
+            isInWord = false;
+        }
+        end();
+        while (at < line.length() && (line.charAt(at) == '>' || line.charAt(at) == '&')) {
+            at++;
+        }
+        isRedirected = true;
+        isFileNext = true;
+    }
+
+    private boolean isInsideWord() {
+        return isInWord && at < line.length() && " \t\r\n&|;>".indexOf(line.charAt(at)) < 0;
+    }
+
+    private void singleQuotes() throws UnsupportedSyntaxException {
+        int end = line.indexOf('\'', at);
+        if (end < 0) {
+            throw new UnsupportedSyntaxException("'");
+        }
+        isInWord = true;
+        word.append(line, at, end);
+        at = end + 1;
+    }
+
+    private void doubleQuotes() throws UnsupportedSyntaxException {
+        isInWord = true;
+        while (at < line.length()) {
+            char c = line.charAt(at++);
+            if (c == '"') {
+                return;
+            }
+            if (c == '$' || c == '`') {
+                throw new UnsupportedSyntaxException(String.valueOf(c));
+            }
+            if (c == '\\' && at < line.length()) {
+                char next = line.charAt(at++);
+                if (ESCAPED_IN_DOUBLE_QUOTES.indexOf(next) >= 0) {
+                    word.append(next);
+                } else if (next != '\n') {
+                    word.append(c).append(next);
+                }
+            } else {
+                word.append(c);
+            }
+        }
+        throw new UnsupportedSyntaxException("\"");
+    }
+
+    /** Handles an escape or a line continuation, skipping a pasted shell prompt on the next line. */
+    private void backslash() {
+        if (at >= line.length()) {
+            return;
+        }
+        if (line.startsWith("\r\n", at)) {
+            at++;
+        }
+        char next = line.charAt(at++);
+        if (next != '\n') {
+            add(next);
+        } else if (line.startsWith(NEXT_PROMPT, at)) {
+            at += NEXT_PROMPT.length();
+        }
+    }
+
+    private void add(char c) {
+        isInWord = true;
+        word.append(c);
+    }
+
+    private void end() {
+        if (isInWord) {
+            if (!isFileNext) {
+                words.add(word.toString());
+            }
+            isFileNext = false;
+            word.setLength(0);
+            isInWord = false;
+        }
+    }
+}

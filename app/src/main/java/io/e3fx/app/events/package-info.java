@@ -1,5 +1,0 @@
-/** Events of keys and directories, both live and from the cluster's history. */
-@NullMarked
-package io.e3fx.app.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The Experiments section of a local cluster: runs the launcher's experiments and shows their events. */
-@NullMarked
-package io.e3fx.app.experiments;
-
-import org.jspecify.annotations.NullMarked;

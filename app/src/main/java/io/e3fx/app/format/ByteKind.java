@@ -1,0 +1,88 @@
+package io.e3fx.app.format;
+
+import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.format.kubernetes.EncryptedValue;
+import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.app.format.kubernetes.Protobuf;
+import io.e3fx.client.Bytes;
+import java.util.Optional;
+
+/** The detected encoding of a value. */
+public enum ByteKind {
+    TEXT,
+    /** Compressed with gzip. */
+    GZIP,
+    /** A Kubernetes object in its protobuf form. */
+    KUBERNETES,
+    /** A Kubernetes object in JSON, such as a custom resource. */
+    KUBERNETES_JSON,
+    /** Encrypted at rest by Kubernetes. */
+    ENCRYPTED,
+    /** A protobuf message with an unknown schema. */
+    PROTOBUF,
+    OTHER;
+
+    private static final Bytes GZIP_START = Bytes.of(new byte[] {0x1f, (byte) 0x8b});
+
+    public static ByteKind of(Bytes value) {
+        if (KubernetesObject.isProtobuf(value)) {
+            return KUBERNETES;
+        }
+        if (value.startsWith(GZIP_START)) {
+            return GZIP;
+        }
+        if (EncryptedValue.of(value).isPresent()) {
+            return ENCRYPTED;
+        }
+        if (KubernetesObject.of(value).isPresent()) {
+            return KUBERNETES_JSON;
+        }
+        if (Protobuf.isMessage(value)) {
+            return PROTOBUF;
+        }
+        return value.isText() ? TEXT : OTHER;
+    }
+
+    /** Whether the value is edited as text. */
+    public boolean isText() {
+        return this == TEXT || this == KUBERNETES_JSON;
+    }
+
+    /** Whether the value is a Kubernetes object in either form. */
+    public boolean isObject() {
+        return this == KUBERNETES || this == KUBERNETES_JSON;
+    }
+
+    /**
+     * The text that a preview shows instead of the content: the kind of a Kubernetes object, or the header of an
+     * encrypted value.
+     */
+    public static Optional<String> summary(Bytes value) {
+        return KubernetesObject.of(value)
+                .map(KubernetesObject::summary)
+                .or(() -> EncryptedValue.of(value).map(EncryptedValue::label));
+    }
+
+    /** As {@link #readable(Bytes, long)}, for a value whose revision is not known. */
+    public static String readable(Bytes value) {
+        return readable(value, 0);
+    }
+
+    /**
+     * Returns the value in readable form: text unchanged, known encodings decoded with Secret data masked, and anything
+     * else as a {@link HexDump}.
+     */
+    public static String readable(Bytes value, long modRevision) {
+        Optional<String> text = switch (of(value)) {
+            case TEXT -> Optional.of(value.text());
+            case GZIP ->
+                Gzip.decompress(value).filter(packed -> of(packed).isText()).map(ByteKind::readable);
+            case KUBERNETES, KUBERNETES_JSON ->
+                KubernetesObject.of(value).flatMap(object -> object.yaml(modRevision, Disclosure.NONE));
+            case ENCRYPTED -> summary(value).map(label -> label + "\n" + HexDump.of(value.toArray()));
+            case PROTOBUF -> Protobuf.yaml(value);
+            case OTHER -> Optional.empty();
+        };
+        return text.orElseGet(() -> HexDump.of(value.toArray()));
+    }
+}

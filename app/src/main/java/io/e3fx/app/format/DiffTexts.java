@@ -1,0 +1,46 @@
+package io.e3fx.app.format;
+
+import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.client.Bytes;
+import java.util.Optional;
+
+/**
+ * The two sides of a diff, decoded for reading.
+ *
+ * @param before the text of the old value
+ * @param after the text of the new value
+ */
+public record DiffTexts(String before, String after) {
+
+    /** Decodes both values. If they differ only in what decoding hides, more is shown: managed fields, then the bytes. */
+    public static DiffTexts of(Bytes before, Bytes after, Disclosure disclosure) {
+        DiffTexts texts = decode(before, after, disclosure);
+        if (before.equals(after) || texts.differ()) {
+            return texts;
+        }
+        texts = decode(before, after, new Disclosure(true, disclosure.secrets()));
+        boolean isMasked = !disclosure.secrets()
+                && KubernetesObject.of(before)
+                        .filter(KubernetesObject::isSecret)
+                        .isPresent();
+        return texts.differ() || isMasked
+                ? texts
+                : new DiffTexts(HexDump.of(before.toArray()), HexDump.of(after.toArray()));
+    }
+
+    private boolean differ() {
+        return !before.equals(after);
+    }
+
+    private static DiffTexts decode(Bytes before, Bytes after, Disclosure disclosure) {
+        return new DiffTexts(side(before, after, disclosure, "before"), side(after, before, disclosure, "after"));
+    }
+
+    private static String side(Bytes value, Bytes otherValue, Disclosure disclosure, String name) {
+        Optional<KubernetesObject> other = KubernetesObject.of(otherValue);
+        return KubernetesObject.of(value)
+                .flatMap(object -> object.diffYaml(disclosure, other.orElse(object), name))
+                .orElseGet(() -> ByteKind.readable(value));
+    }
+}

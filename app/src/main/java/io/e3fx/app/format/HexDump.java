@@ -1,0 +1,39 @@
+package io.e3fx.app.format;
+
+import java.util.HexFormat;
+
+/** Formats bytes as a hex dump: the offset, 16 bytes and their ASCII characters on each line. Stateless. */
+public final class HexDump {
+
+    /** A longer dump is of no use to a reader, and every 16 bytes take a line of 75 characters. */
+    public static final int MAX_BYTES = 256 * 1024;
+
+    private static final int BYTES_PER_LINE = 16;
+
+    private HexDump() {}
+
+    /** Returns the dump. Long input is truncated, with a final line that counts the omitted bytes. */
+    public static String of(byte[] bytes) {
+        HexFormat format = HexFormat.ofDelimiter(" ");
+        HexFormat offsets = HexFormat.of();
+        int end = Math.min(bytes.length, MAX_BYTES);
+        StringBuilder out = new StringBuilder(end * 5);
+        for (int at = 0; at < end; at += BYTES_PER_LINE) {
+            int to = Math.min(end, at + BYTES_PER_LINE);
+            String line = format.formatHex(bytes, at, to);
+            out.append(offsets.toHexDigits(at)).append("  ").append(line).repeat(" ", 3 * BYTES_PER_LINE - line.length());
+            for (int offset = at; offset < to; offset++) {
+                out.append(letter(bytes[offset]));
+            }
+            out.append('\n');
+        }
+        if (end < bytes.length) {
+            out.append("\u2026 +").append(bytes.length - end).append('\n');
+        }
+        return out.toString();
+    }
+
+    private static char letter(byte value) {
+        return value >= ' ' && value < 127 ? (char) value : '.';
+    }
+}

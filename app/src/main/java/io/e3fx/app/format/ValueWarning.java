@@ -1,0 +1,55 @@
+package io.e3fx.app.format;
+
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.client.Bytes;
+import java.util.Optional;
+
+/** A warning to show before a value is written. Immutable. */
+public sealed interface ValueWarning {
+
+    /**
+     * The API returns U+FFFD in place of bytes that are not valid UTF-8, so writing the value back would lose them.
+     *
+     * @param replacementCount the number of U+FFFD characters in the value
+     */
+    record LostBytes(int replacementCount) implements ValueWarning {
+
+        private static final char REPLACEMENT = '\uFFFD';
+
+        /** Returns the warning if the value contains replacement characters. */
+        public static Optional<LostBytes> of(Bytes value) {
+            int count = (int) value.text().chars().filter(c -> c == REPLACEMENT).count();
+            return count == 0 || !value.isText() ? Optional.empty() : Optional.of(new LostBytes(count));
+        }
+    }
+
+    /** The new value has a syntax error, whereas the old one is valid. */
+    record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
+
+        /** Longer values are not validated, because the check blocks the UI. */
+        private static final int MAX_JSON_CHARS = 2_000_000;
+
+        /** The parsers of the other formats are many times slower. */
+        private static final int MAX_OTHER_CHARS = 50_000;
+
+        private static Optional<Broken> of(String before, String value) {
+            Format format = Format.guess(before);
+            int maxChars = format == Format.JSON ? MAX_JSON_CHARS : MAX_OTHER_CHARS;
+            return Math.max(before.length(), value.length()) <= maxChars
+                            && Formats.check(format, value) instanceof FormatCheck.Invalid error
+                            && Formats.check(format, before) instanceof FormatCheck.Valid
+                            && Format.of(value, format) == format
+                    ? Optional.of(new Broken(format, error))
+                    : Optional.empty();
+        }
+    }
+
+    /** Returns the warning, if any, for replacing {@code before} with {@code value}. */
+    static Optional<ValueWarning> of(Bytes before, Bytes value) {
+        return LostBytes.of(value)
+                .<ValueWarning>map(warning -> warning)
+                .or(() -> Broken.of(before.text(), value.text()));
+    }
+}

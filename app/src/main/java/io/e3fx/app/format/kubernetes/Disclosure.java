@@ -1,0 +1,13 @@
+package io.e3fx.app.format.kubernetes;
+
+/**
+ * Selects which normally hidden parts of a Kubernetes object are shown.
+ *
+ * @param managedFields whether {@code metadata.managedFields} is shown
+ * @param secrets whether the data of a Secret is shown instead of a mask
+ */
+public record Disclosure(boolean managedFields, boolean secrets) {
+
+    /** The default. */
+    public static final Disclosure NONE = new Disclosure(false, false);
+}

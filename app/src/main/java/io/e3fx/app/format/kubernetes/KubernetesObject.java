@@ -1,0 +1,186 @@
+package io.e3fx.app.format.kubernetes;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import io.e3fx.client.Bytes;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A Kubernetes object as the API server stores it: protobuf for built-in kinds, JSON for custom resources. Immutable. */
+public final class KubernetesObject {
+
+    private static final Bytes MAGIC = Bytes.of("k8s\0");
+    private static final Bytes JSON_START = Bytes.of("{\"");
+    private static final Bytes CBOR_START = Bytes.of(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
+    private static final int TYPE_META_TAG = 0x0a;
+    private static final int MAX_TYPE_META_BYTES = 512;
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final String MASK = "***";
+
+    private final String apiVersion;
+    private final String kind;
+    private final Bytes value;
+
+    private KubernetesObject(String apiVersion, String kind, Bytes value) {
+        this.apiVersion = apiVersion;
+        this.kind = kind;
+        this.value = value;
+    }
+
+    /** Whether the value starts with the magic bytes of the protobuf form. */
+    public static boolean isProtobuf(Bytes value) {
+        return value.startsWith(MAGIC);
+    }
+
+    /** Whether the API server has written the value: as protobuf, JSON or CBOR, or encrypted. */
+    public static boolean isStoredByKubernetes(Bytes value) {
+        return of(value).isPresent()
+                || EncryptedValue.of(value).isPresent()
+                || (value.startsWith(CBOR_START)
+                        && Stream.of("apiVersion", "metadata", "uid").allMatch(value.text()::contains));
+    }
+
+    /** Recognizes an object. For the protobuf form, only the header is read. */
+    public static Optional<KubernetesObject> of(Bytes value) {
+        return isProtobuf(value) ? ofProtobuf(value) : ofJson(value);
+    }
+
+    private static Optional<KubernetesObject> ofProtobuf(Bytes value) {
+        CodedInputStream in =
+                CodedInputStream.newInstance(value.slice(MAGIC.size(), Math.min(value.size(), MAX_TYPE_META_BYTES))
+                        .toArray());
+        try {
+            return new Wire()
+                    .fields(in.readTag() == TYPE_META_TAG ? in.readBytes() : ByteString.EMPTY)
+                    .map(type -> new KubernetesObject(
+                            Wire.bytes(type, 1).toStringUtf8(),
+                            Wire.bytes(type, 2).toStringUtf8(),
+                            value))
+                    .filter(object -> !object.kind.isEmpty());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The API server writes compact JSON and always sets a UID; a manifest that an application keeps in etcd is plain text. */
+    private static Optional<KubernetesObject> ofJson(Bytes value) {
+        if (value.startsWith(JSON_START)
+                && value.isText()
+                && Stream.of("\"apiVersion\":\"", "\"uid\":\"").allMatch(value.text()::contains)
+                && JsonTree.read(value.toArray()).orElse("") instanceof Map<?, ?> object
+                && object.get("apiVersion") instanceof String apiVersion
+                && object.get("kind") instanceof String kind
+                && child(object, "metadata").containsKey("uid")) {
+            return Optional.of(new KubernetesObject(apiVersion, kind, value));
+        }
+        return Optional.empty();
+    }
+
+    /** The kind and API version, such as {@code Deployment (apps/v1)}. */
+    public String summary() {
+        return kind + " (" + apiVersion + ")";
+    }
+
+    /** Whether this is a Secret, whose data is masked by default. */
+    public boolean isSecret() {
+        return kind.equals("Secret") && apiVersion.equals("v1");
+    }
+
+    /**
+     * The object as {@code kubectl get -o yaml} prints it; empty if it is corrupt or too large. A masked Secret is
+     * never empty, so that no caller falls back to showing its bytes.
+     *
+     * @param modRevision becomes {@code resourceVersion}, which is not stored; 0 to omit it
+     */
+    public Optional<String> yaml(long modRevision, Disclosure disclosure) {
+        return yaml(modRevision, disclosure, this, "");
+    }
+
+    /**
+     * One side of a diff, without {@code resourceVersion}. As in {@code kubectl diff}, the mask of a value that differs in the
+     * other object is followed by the name of the side.
+     */
+    public Optional<String> diffYaml(Disclosure disclosure, KubernetesObject other, String side) {
+        return yaml(0, disclosure, other, " (" + side + ")");
+    }
+
+    private Optional<String> yaml(long modRevision, Disclosure disclosure, KubernetesObject other, String marker) {
+        boolean isMasked = isSecret() && !disclosure.secrets();
+        try {
+            Map<Object, Object> object = new LinkedHashMap<>(tree());
+            Map<Object, Object> metadata = new LinkedHashMap<>(child(object, "metadata"));
+            if (!disclosure.managedFields()) {
+                metadata.remove("managedFields");
+            }
+            if (modRevision > 0) {
+                metadata.put("resourceVersion", Long.toString(modRevision));
+            }
+            object.put("metadata", metadata);
+            if (isMasked) {
+                mask(object, metadata, other.treeOrEmpty(), marker);
+            }
+            return Optional.of(YamlWriter.write(object));
+        } catch (UndecodableException _) {
+            String mask = value.equals(other.value) ? MASK : MASK + marker;
+            return isMasked
+                    ? Optional.of(YamlWriter.write(Map.of("apiVersion", apiVersion, "kind", kind, "undecodable", mask)))
+                    : Optional.empty();
+        }
+    }
+
+    /** Masks everything that may hold the data: also unknown fields, and the copies that tools keep in annotations. */
+    private static void mask(Map<Object, Object> secret, Map<Object, Object> metadata, Map<?, ?> other, String marker) {
+        List<String> visible = List.of("apiVersion", "kind", "metadata", "type", "immutable");
+        secret.replaceAll((name, field) -> {
+            if (name instanceof String text && visible.contains(text)) {
+                return field;
+            }
+            if (name instanceof String && field instanceof Map<?, ?> data) {
+                Map<Object, Object> masked = new LinkedHashMap<>(data);
+                masked.replaceAll((key, datum) -> mask(datum, child(other, name), key, marker));
+                return masked;
+            }
+            return mask(field, other, name, marker);
+        });
+        if (metadata.get("annotations") instanceof Map<?, ?> annotations) {
+            Map<?, ?> others = child(child(other, "metadata"), "annotations");
+            Map<Object, Object> masked = new LinkedHashMap<>(annotations);
+            masked.replaceAll((key, text) -> copiesData(key, text.toString()) ? mask(text, others, key, marker) : text);
+            metadata.put("annotations", masked);
+        }
+    }
+
+    private static String mask(Object datum, Map<?, ?> others, Object key, String marker) {
+        return datum.equals(others.get(key)) ? MASK : MASK + marker;
+    }
+
+    private static boolean copiesData(Object annotation, String text) {
+        return annotation.equals(LAST_APPLIED)
+                || annotation.equals("openshift.io/token-secret.value")
+                || text.contains("\"data\"")
+                || text.contains("\"stringData\"");
+    }
+
+    private Map<?, ?> tree() {
+        if (isProtobuf(value)) {
+            return ObjectDecoder.decode(ByteString.copyFrom(value.toArray()).substring(MAGIC.size()));
+        }
+        return (Map<?, ?>) JsonTree.read(value.toArray()).orElseThrow();
+    }
+
+    private Map<?, ?> treeOrEmpty() {
+        try {
+            return tree();
+        } catch (UndecodableException _) {
+            return Map.of();
+        }
+    }
+
+    private static Map<?, ?> child(Map<?, ?> parent, Object name) {
+        return parent.get(name) instanceof Map<?, ?> child ? child : Map.of();
+    }
+}

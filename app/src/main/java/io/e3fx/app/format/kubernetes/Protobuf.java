@@ -1,0 +1,93 @@
+package io.e3fx.app.format.kubernetes;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.WireFormat;
+import io.e3fx.client.Bytes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Decodes protobuf without a schema, as {@code protoc --decode_raw} does: fields have numbers, and their types are guessed. */
+public final class Protobuf {
+
+    /** Arbitrary bytes often parse as a message, but with field numbers that no schema has. */
+    private static final int MAX_PLAUSIBLE_NUMBER = 20_000;
+
+    private Protobuf() {}
+
+    /** Whether the value is plausibly a protobuf message rather than text or other binary data. */
+    public static boolean isMessage(Bytes value) {
+        // The tag of fields 1 to 3 is a control character, so ordinary text is ruled out here without being copied.
+        if (value.isEmpty()
+                || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
+            return false;
+        }
+        try {
+            ByteString bytes = ByteString.copyFrom(value.toArray());
+            return !isText(bytes) && plausibleFields(new Wire(), bytes).isPresent();
+        } catch (UndecodableException _) {
+            return false;
+        }
+    }
+
+    /** The message as YAML; empty if it is malformed or too large. */
+    public static Optional<String> yaml(Bytes value) {
+        try {
+            Wire wire = new Wire();
+            return wire.fields(ByteString.copyFrom(value.toArray()))
+                    .map(fields -> YamlWriter.write(byNumber(wire, fields, 0)));
+        } catch (UndecodableException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Maps field numbers to values. A repeated field maps to a list. */
+    static Map<Object, Object> byNumber(Wire wire, List<Wire.Field> fields, int depth) {
+        Map<Object, Object> message = new LinkedHashMap<>();
+        fields.stream().collect(Collectors.groupingBy(Wire.Field::number)).forEach((number, repeated) -> {
+            List<Object> values =
+                    repeated.stream().map(field -> guess(wire, field, depth)).toList();
+            message.put(number, values.size() == 1 ? values.getFirst() : values);
+        });
+        return message;
+    }
+
+    private static Object guess(Wire wire, Wire.Field field, int depth) {
+        return switch (field.wireType()) {
+            case WireFormat.WIRETYPE_VARINT -> field.scalar();
+            case WireFormat.WIRETYPE_FIXED32 -> new YamlWriter.Literal("0x%08x".formatted(field.scalar()));
+            case WireFormat.WIRETYPE_FIXED64 -> new YamlWriter.Literal("0x%016x".formatted(field.scalar()));
+            default -> guess(wire, field.bytes(), depth);
+        };
+    }
+
+    private static Object guess(Wire wire, ByteString bytes, int depth) {
+        // A line feed is also the tag of a length-delimited field 1.
+        boolean isText = bytes.isEmpty() || (bytes.byteAt(0) != '\n' && isText(bytes));
+        Optional<List<Wire.Field>> fields =
+                isText || depth >= Wire.MAX_DEPTH ? Optional.empty() : plausibleFields(wire, bytes);
+        return fields.isPresent() ? byNumber(wire, fields.get(), depth + 1) : textOrBinary(bytes);
+    }
+
+    /** A string, or the bytes themselves if they are not UTF-8. */
+    static Object textOrBinary(ByteString bytes) {
+        return bytes.isValidUtf8() ? bytes.toStringUtf8() : bytes;
+    }
+
+    private static Optional<List<Wire.Field>> plausibleFields(Wire wire, ByteString bytes) {
+        return wire.fields(bytes)
+                .filter(fields -> fields.stream().allMatch(field -> field.number() <= MAX_PLAUSIBLE_NUMBER));
+    }
+
+    private static boolean isText(ByteString bytes) {
+        for (int i = 0; i < bytes.size(); i++) {
+            byte next = bytes.byteAt(i);
+            if (next >= 0 && next < ' ' && next != '\n' && next != '\r' && next != '\t') {
+                return false;
+            }
+        }
+        return bytes.isValidUtf8();
+    }
+}

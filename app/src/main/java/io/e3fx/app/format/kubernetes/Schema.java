@@ -1,0 +1,140 @@
+package io.e3fx.app.format.kubernetes;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The message types of the Kubernetes API, and how their JSON form differs from protobuf. The build extracts the descriptors from
+ * {@code io.kubernetes:client-java-proto}. The differences are only in the Go source, so they are listed here.
+ */
+final class Schema {
+
+    /** Embedded structs, whose fields JSON puts into the parent. */
+    private static final Set<String> INLINED = names("""
+            volumeSource persistentVolumeSource localObjectReference handler ephemeralContainerCommon ingressRuleValue
+            rule ruleWithOperations deviceConfiguration
+            """);
+
+    /**
+     * Numbers and booleans that protobuf always stores and JSON omits when zero. Any other zero is shown: it may be an optional
+     * field that was set, such as {@code runAsUser}.
+     */
+    private static final Set<String> OMITTED_ZEROS = names("""
+            stdin stdinOnce tty hostPort hostIPC hostNetwork hostPID nodePort healthCheckNodePort publishNotReadyAddresses
+            unschedulable minReadySeconds paused observedGeneration readyReplicas updatedReplicas unavailableReplicas
+            fullyLabeledReplicas numberAvailable numberUnavailable updatedNumberScheduled globalDefault deprecatedCount
+            ObjectMeta.generation Event.count ContainerStateTerminated.signal
+            Probe.initialDelaySeconds Probe.timeoutSeconds Probe.periodSeconds Probe.successThreshold Probe.failureThreshold
+            VolumeMount.readOnly VolumeMountStatus.readOnly PersistentVolumeClaimVolumeSource.readOnly
+            NFSVolumeSource.readOnly CSIPersistentVolumeSource.readOnly
+            DeploymentStatus.replicas DeploymentStatus.availableReplicas ReplicaSetStatus.availableReplicas
+            ReplicationControllerStatus.availableReplicas StatefulSetStatus.currentReplicas
+            JobStatus.active JobStatus.succeeded JobStatus.failed
+            """);
+
+    /** Strings that JSON shows even when empty. Protobuf stores nearly all others whether or not they were set. */
+    private static final Set<String> KEPT_EMPTY_STRINGS = names("""
+            PersistentVolumeClaimSpec.storageClassName volumeAttributesClassName runtimeClassName ingressClassName
+            HostPathVolumeSource.type RoleRef.apiGroup TypedLocalObjectReference.apiGroup TypedObjectReference.apiGroup
+            LeaseSpec.holderIdentity GRPCAction.service HTTPHeader.value Sysctl.value ContainerStatus.imageID
+            """);
+
+    private static final Map<String, Type> TYPES = load();
+
+    /** A message type with its simple name and its fields by number. */
+    record Type(String name, boolean isMapEntry, Map<Integer, FieldDescriptorProto> fields) {
+
+        /** Whether JSON omits this value of a singular field. */
+        boolean omits(FieldDescriptorProto field, Object value) {
+            return switch (value) {
+                case String text -> text.isEmpty() && !isListed(KEPT_EMPTY_STRINGS, field);
+                case Long number -> number == 0 && isListed(OMITTED_ZEROS, field);
+                case Boolean flag -> !flag && isListed(OMITTED_ZEROS, field);
+                default -> false;
+            };
+        }
+
+        private boolean isListed(Set<String> names, FieldDescriptorProto field) {
+            return names.contains(field.getName()) || names.contains(name + "." + field.getName());
+        }
+    }
+
+    private Schema() {}
+
+    /** The type of an object. For a kind without a descriptor, only the metadata is known. */
+    static Type of(String apiVersion, String kind) {
+        return packageOf(apiVersion)
+                .map(name -> TYPES.get(name + "." + kind))
+                .filter(type -> type.fields().containsKey(1)
+                        && type.fields().get(1).getName().equals("metadata"))
+                .orElseGet(() -> named(".k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata"));
+    }
+
+    /** The type that a descriptor refers to. */
+    static Type named(String fullName) {
+        return Objects.requireNonNull(TYPES.get(fullName), fullName);
+    }
+
+    static boolean isInlined(FieldDescriptorProto field) {
+        return INLINED.contains(field.getName());
+    }
+
+    static String jsonName(FieldDescriptorProto field) {
+        return switch (field.getName()) {
+            case "Webhooks" -> "webhooks";
+            case "Expression" -> "expression";
+            case "Name" -> "name";
+            default -> field.getName();
+        };
+    }
+
+    private static Optional<String> packageOf(String apiVersion) {
+        int slash = apiVersion.indexOf('/');
+        String group = slash < 0 ? "core" : apiVersion.substring(0, slash);
+        String version = apiVersion.substring(slash + 1);
+        if (group.contains(".") && !group.endsWith(".k8s.io")) {
+            return Optional.empty();
+        }
+        String prefix = switch (group) {
+            case "apiextensions.k8s.io" -> "apiextensions_apiserver.pkg.apis.apiextensions";
+            case "internal.apiserver.k8s.io" -> "api.apiserverinternal";
+            default -> "api." + group.split("\\.", 2)[0];
+        };
+        return Optional.of(".k8s.io." + prefix + "." + version);
+    }
+
+    private static Set<String> names(String text) {
+        return Set.of(text.strip().split("\\s+", -1));
+    }
+
+    private static Map<String, Type> load() {
+        try (InputStream in = Objects.requireNonNull(
+                Schema.class.getResourceAsStream("descriptors.pb"), "the build did not generate descriptors.pb")) {
+            Map<String, Type> types = new HashMap<>();
+            FileDescriptorSet.parseFrom(in)
+                    .getFileList()
+                    .forEach(file ->
+                            file.getMessageTypeList().forEach(message -> add("." + file.getPackage(), message, types)));
+            return Map.copyOf(types);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void add(String scope, DescriptorProto message, Map<String, Type> types) {
+        String fullName = scope + "." + message.getName();
+        Map<Integer, FieldDescriptorProto> fields = new HashMap<>();
+        message.getFieldList().forEach(field -> fields.put(field.getNumber(), field));
+        types.put(fullName, new Type(message.getName(), message.getOptions().getMapEntry(), Map.copyOf(fields)));
+        message.getNestedTypeList().forEach(nested -> add(fullName, nested, types));
+    }
+}

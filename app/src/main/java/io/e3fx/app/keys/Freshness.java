@@ -1,9 +1,0 @@
-package io.e3fx.app.keys;
-
-/** Whether the loaded directories have been reloaded since the last gap in the watch. */
-public enum Freshness {
-    CURRENT,
-    RELOADING,
-    /** A reload failed or was cancelled, so a directory may lack changes. */
-    OUTDATED
-}

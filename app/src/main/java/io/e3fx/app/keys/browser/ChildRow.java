@@ -1,0 +1,76 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import javafx.css.PseudoClass;
+import javafx.scene.AccessibleAttribute;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import org.jspecify.annotations.Nullable;
+
+/** One row of a directory's table: name, value preview, TTL and mod revision. */
+final class ChildRow extends ColumnsLine {
+
+    private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+
+    private final Texts texts;
+    private final InstantSource clock;
+    private final Label name = label(Column.NAME);
+    private final Label ttl = label(Column.TTL);
+    private final Label modified = label(Column.MODIFIED);
+    private final Node key = Icon.KEY.view();
+    private final Node directory = Icon.DIRECTORY.view();
+    private Optional<TreeEntry> shown = Optional.empty();
+    private int index;
+    private boolean isSelected;
+
+    ChildRow(Texts texts, InstantSource clock) {
+        super("child-row");
+        this.texts = texts;
+        this.clock = clock;
+        setAccessibleRole(AccessibleRole.LIST_ITEM);
+    }
+
+    void show(TreeEntry entry, int newIndex, boolean isNowSelected) {
+        shown = Optional.of(entry);
+        index = newIndex;
+        isSelected = isNowSelected;
+        pseudoClassStateChanged(SELECTED, isSelected);
+        name.setText(entry.name());
+        name.setGraphic(entry.isDirectory() ? directory : key);
+        value().setText(entry.valuePreview());
+        Optional<String> time = entry.expiration().map(end -> Durations.text(Duration.between(clock.instant(), end)));
+        ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
+        modified.setText(entry.hasIndexes() ? Texts.number(entry.modRevision()) : "");
+        setAccessibleText(texts.get(
+                "directory.row.accessible",
+                texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
+                entry.name(),
+                entry.valuePreview(),
+                KeyCell.accessibleTtl(texts, entry, time.orElse(""))));
+    }
+
+    Optional<TreeEntry> entry() {
+        return shown;
+    }
+
+    boolean isSelected() {
+        return isSelected;
+    }
+
+    @Override
+    public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
+        return switch (attribute) {
+            case INDEX -> index;
+            case SELECTED -> isSelected;
+            default -> super.queryAccessibleAttribute(attribute, parameters);
+        };
+    }
+}

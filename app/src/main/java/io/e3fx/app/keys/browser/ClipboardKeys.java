@@ -1,0 +1,37 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.app.keys.tree.TreeLine;
+import io.e3fx.client.Key;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keys and directories that are being dragged or are waiting to be pasted. Immutable.
+ *
+ * @param keys their paths, never including the root
+ */
+record ClipboardKeys(List<Key> keys, TreeDrops.Kind kind) {
+
+    ClipboardKeys {
+        keys = keys.stream().filter(key -> !key.isRoot()).toList();
+    }
+
+    /** The directory that a drop on this line targets: the line's own directory, or a key's parent. */
+    static Key directoryOf(TreeLine line) {
+        return line.isNode() && line.state() == TreeLine.State.LEAF
+                ? line.key().parent()
+                : line.row().path();
+    }
+
+    /**
+     * The target directory for a drop on this line. Absent if it is inside one of the dragged keys, or if a move would
+     * change nothing.
+     */
+    Optional<Key> target(TreeLine line) {
+        Key directory = directoryOf(line);
+        boolean isInside = keys.stream().anyMatch(key -> directory.isAtOrBelow(key));
+        boolean isHome = kind == TreeDrops.Kind.MOVE
+                && keys.stream().allMatch(key -> key.parent().equals(directory));
+        return keys.isEmpty() || isInside || isHome ? Optional.empty() : Optional.of(directory);
+    }
+}

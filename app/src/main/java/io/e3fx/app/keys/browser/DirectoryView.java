@@ -1,0 +1,170 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.RowPreviews;
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Breadcrumb;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.Ticker;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Key;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** A directory as a table of its children, kept up to date. */
+public final class DirectoryView extends BorderPane implements AutoCloseable {
+
+    /** Actions that the table delegates to the enclosing window. */
+    public interface Actions {
+        void open(Key path);
+
+        void newKey(Key directory);
+
+        void newDirectory(Key directory);
+
+        /** Whether a directory can exist without keys. */
+        default boolean hasDirectories() {
+            return true;
+        }
+
+        /** Deletes the directory after confirmation. */
+        void delete(Key directory);
+    }
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private final KeyTreeViewModel model;
+    private final Texts texts;
+    private final Breadcrumb breadcrumb;
+    private final Label summary = Nodes.label("", "footer-text");
+    private final ChildTable table;
+    private final ColumnHeader columnHeader;
+    private final VBox children;
+    private final EmptyState empty = new EmptyState();
+    private final Button delete;
+    private final Button addKey;
+    private final Button addDirectory;
+    private final Subscriptions subscriptions = new Subscriptions();
+    private Optional<Key> shown = Optional.empty();
+
+    /**
+     * Creates an empty table.
+     *
+     * @param columns the column widths, updated when the user resizes a column
+     */
+    public DirectoryView(
+            KeyTreeViewModel model,
+            Actions actions,
+            ObjectProperty<ColumnWidths> columns,
+            Texts texts,
+            Scheduler clock) {
+        this.model = model;
+        this.texts = texts;
+        getStyleClass().add("editor");
+        breadcrumb = new Breadcrumb(actions::open);
+        HBox.setHgrow(breadcrumb, Priority.SOMETIMES);
+        delete = Nodes.iconButton(
+                Icon.DELETE, texts.get("directory.delete"), () -> withShown(actions::delete), Styles.DANGER);
+        addKey = Nodes.button(
+                Icon.ADD_KEY, texts.get("directory.newKey"), () -> withShown(actions::newKey), Styles.ACCENT);
+        addDirectory = Nodes.button(
+                Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
+        Nodes.show(addDirectory, actions.hasDirectories());
+        HBox header = new HBox(breadcrumb, Nodes.spacer(), addDirectory, addKey, delete);
+        header.getStyleClass().add("pane-header");
+        header.setAlignment(Pos.CENTER_LEFT);
+        HBox footer = new HBox(summary);
+        footer.getStyleClass().add("pane-footer");
+        setTop(new VBox(header));
+        table = new ChildTable(texts, clock, actions::open, model.previews()::complete);
+        subscriptions.add(model.previews()
+                .add(new RowPreviews.Viewport(
+                        () -> table.showingCells().stream().flatMap(row -> row.entry().stream()), table::refresh)));
+        VBox.setVgrow(table, Priority.ALWAYS);
+        columnHeader = new ColumnHeader(table, columns, texts);
+        subscriptions.add(columnHeader.follow());
+        children = new VBox(columnHeader, table);
+        setCenter(new StackPane(children, empty));
+        setBottom(footer);
+        Ticker ticking = new Ticker(clock, TICK, table::tick);
+        ticking.play();
+        subscriptions.add(ticking::stop);
+        subscriptions.add(model.subscribe((directories, _) -> {
+            if (shown.filter(directories::contains).isPresent()) {
+                refresh();
+            }
+        }));
+    }
+
+    public void show(Key directory) {
+        if (shown.equals(Optional.of(directory))) {
+            return;
+        }
+        shown = Optional.of(directory);
+        breadcrumb.show(directory);
+        Nodes.show(delete, !directory.isRoot());
+        model.ensureLoaded(directory);
+        refresh();
+    }
+
+    /** Disables the buttons that create keys, and the one that deletes the directory. */
+    public void setDenied(boolean isCreateDenied, boolean isDeleteDenied) {
+        addKey.setDisable(isCreateDenied);
+        addDirectory.setDisable(isCreateDenied);
+        delete.setDisable(isDeleteDenied);
+    }
+
+    /** Fits each column to its visible contents. */
+    public void fitColumns() {
+        columnHeader.fit();
+    }
+
+    /** Restores the default column widths. */
+    public void resetColumns() {
+        columnHeader.reset();
+    }
+
+    public ChildTable table() {
+        return table;
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private void refresh() {
+        Optional<KeyTree.Directory> loaded =
+                shown.flatMap(path -> model.treeProperty().get().directory(path));
+        Children now = loaded.map(KeyTree.Directory::children).orElse(Children.none());
+        summary.setText(texts.get("directory.summary", now.keyCount(), now.directoryCount()));
+        table.show(now);
+        Nodes.show(children, !now.isEmpty());
+        Nodes.show(empty, now.isEmpty());
+        if (loaded.isPresent()) {
+            empty.display(Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
+        } else {
+            empty.display(Icon.STARTING, texts.get("tree.loading"), "");
+        }
+    }
+
+    private void withShown(Consumer<Key> action) {
+        shown.ifPresent(action);
+    }
+}

@@ -1,0 +1,357 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.app.keys.tree.DirectoryLoads;
+import io.e3fx.app.keys.tree.Filter;
+import io.e3fx.app.keys.tree.LineId;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.keys.tree.TreeLine;
+import io.e3fx.app.keys.tree.TreeRow;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.client.Key;
+import io.e3fx.text.Durations;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.AccessibleAction;
+import javafx.scene.AccessibleAttribute;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+
+/** One line of the key tree: disclosure arrow, icon, name, value preview, and a child count or TTL. */
+final class KeyCell extends HBox {
+
+    /** Receives a cell's input events and supplies its display state. */
+    interface Host {
+        /** The arrow of a directory was clicked. */
+        void toggle(Key directory);
+
+        /** Moves the keyboard cursor to the line. */
+        void stepTo(LineId id);
+
+        /** A mouse button was pressed on the line. */
+        void pressed(TreeLine line, MouseEvent press);
+
+        /** A mouse button was pressed and released on the line. */
+        void clicked(TreeLine line, MouseEvent click);
+
+        /** Cancels loading the directory. */
+        void cancel(Key directory);
+
+        /** Whether the line has just changed. */
+        boolean isFlashing(Key id);
+
+        boolean hasDraft(Key id);
+
+        boolean isBookmark(Key id);
+
+        /** Whether the user is notified of other clients' changes to the key. */
+        boolean isWatched(Key id);
+
+        /** Whether listings omit the key. */
+        boolean isHidden(Key id);
+
+        /** Whether the current drag would drop into this directory. */
+        boolean isDropTarget(Key id);
+
+        boolean isSelected(Key id);
+
+        /** Whether the keyboard cursor is on the line. */
+        boolean isCursor(LineId id);
+
+        /** Returns the entry with its value preview and TTL filled in, if known. */
+        TreeEntry complete(TreeEntry entry);
+
+        Filter filter();
+    }
+
+    private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+    private static final PseudoClass CURSOR = PseudoClass.getPseudoClass("cursor");
+    private static final PseudoClass CHANGED = PseudoClass.getPseudoClass("changed");
+    private static final PseudoClass DROP_TARGET = PseudoClass.getPseudoClass("drop-target");
+    private static final double INDENT = 15;
+
+    private final Texts texts;
+    private final InstantSource clock;
+    private final Host host;
+    private final Region indent = new Region();
+    private final IconView fold = new IconView(Icon.CHEVRON_RIGHT);
+    private final StackPane arrow = new StackPane(fold);
+    private final IconView glyph = new IconView(Icon.KEY);
+    private final Label before = Nodes.label("", "key-name");
+    private final Label match = Nodes.label("", "key-name", "key-match");
+    private final Label after = Nodes.label("", "key-name");
+    private final HBox name = new HBox();
+    private final IconView star = new IconView(Icon.STAR);
+    private final IconView bell = new IconView(Icon.BELL);
+    private final Label draft = Nodes.label("\u25CF", "draft-dot");
+    private final Label preview = Nodes.label("", "key-preview");
+    private final Label badge = Nodes.label("", "badge");
+    private final Button cancel;
+
+    /** Shows the full name when the label is truncated. */
+    private Optional<Tooltip> nameTooltip = Optional.empty();
+
+    private Optional<TreeLine> shown = Optional.empty();
+    private Optional<TreeEntry> entry = Optional.empty();
+    private int index;
+    private boolean isSelected;
+    private boolean isCursor;
+
+    KeyCell(Texts texts, InstantSource clock, Host host) {
+        this.texts = texts;
+        this.clock = clock;
+        this.host = host;
+        getStyleClass().add("key-cell");
+        setAccessibleRole(AccessibleRole.TREE_ITEM);
+        setAlignment(Pos.CENTER_LEFT);
+        name.setAlignment(Pos.CENTER_LEFT);
+        name.setMinWidth(0);
+        before.setMinWidth(0);
+        match.setMinWidth(USE_PREF_SIZE);
+        after.setMinWidth(0);
+        arrow.getStyleClass().add("key-arrow");
+        badge.setMinWidth(USE_PREF_SIZE);
+        draft.setMinWidth(USE_PREF_SIZE);
+        // The preview gets only the space that the name leaves.
+        preview.setMinWidth(0);
+        preview.setPrefWidth(0);
+        preview.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(preview, Priority.ALWAYS);
+        cancel = Nodes.iconButton(Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
+        cancel.setFocusTraversable(false);
+        before.textTruncatedProperty().subscribe(this::updateTooltip);
+        for (Node optionalNode : List.of(match, after, star, bell, draft, badge, cancel)) {
+            Nodes.show(optionalNode, false);
+        }
+        Nodes.fill(name, before, match, after);
+        Nodes.fill(this, indent, arrow, glyph, name, star, bell, draft, preview, badge, cancel);
+        addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
+        addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
+    }
+
+    Optional<TreeLine> line() {
+        return shown;
+    }
+
+    int index() {
+        return index;
+    }
+
+    /** Whether the keyboard cursor is on this line. */
+    boolean isCursor() {
+        return isCursor;
+    }
+
+    /** Updates the time-dependent parts. */
+    void refresh() {
+        shown.ifPresent(now -> show(now, index));
+    }
+
+    /** Whether the cell shows a TTL countdown. */
+    boolean hasTtl() {
+        return entry.flatMap(TreeEntry::expiration).isPresent();
+    }
+
+    /** The displayed key or directory; absent for a placeholder row. */
+    Optional<TreeEntry> entry() {
+        return entry;
+    }
+
+    @Override
+    public Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
+        return switch (attribute) {
+            case INDEX -> index;
+            case SELECTED -> isSelected;
+            case DISCLOSURE_LEVEL -> shown.map(TreeLine::depth).orElse(0);
+            case LEAF ->
+                shown.filter(line -> line.state() != TreeLine.State.LEAF).isEmpty();
+            case EXPANDED ->
+                shown.filter(line -> line.state() == TreeLine.State.OPEN).isPresent();
+            default -> super.queryAccessibleAttribute(attribute, parameters);
+        };
+    }
+
+    @Override
+    public void executeAccessibleAction(AccessibleAction action, Object... parameters) {
+        switch (action) {
+            case EXPAND -> toggleFrom(TreeLine.State.CLOSED);
+            case COLLAPSE -> toggleFrom(TreeLine.State.OPEN);
+            case REQUEST_FOCUS -> shown.ifPresent(line -> host.stepTo(line.id()));
+            default -> super.executeAccessibleAction(action, parameters);
+        }
+    }
+
+    void show(TreeLine now, int newIndex) {
+        shown = Optional.of(now);
+        entry = now.row() instanceof TreeRow.Node node ? Optional.of(host.complete(node.entry())) : Optional.empty();
+        index = newIndex;
+        isSelected = now.isNode() && host.isSelected(now.key());
+        isCursor = host.isCursor(now.id());
+        pseudoClassStateChanged(SELECTED, isSelected);
+        pseudoClassStateChanged(CURSOR, isCursor);
+        pseudoClassStateChanged(CHANGED, now.isNode() && host.isFlashing(now.key()));
+        pseudoClassStateChanged(DROP_TARGET, now.isNode() && host.isDropTarget(now.key()));
+        double width = INDENT * now.depth();
+        indent.setMinWidth(width);
+        indent.setPrefWidth(width);
+        fold.setVisible(now.state() != TreeLine.State.LEAF);
+        fold.show(now.state() == TreeLine.State.OPEN ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT);
+        glyph.show(glyphOf(now));
+        Nodes.show(cancel, now.row() instanceof TreeRow.Loading);
+        Nodes.style(before, "remark", !now.isNode());
+        Nodes.style(badge, "ttl", hasTtl());
+        Nodes.show(draft, now.isNode() && host.hasDraft(now.key()));
+        Nodes.show(star, now.isNode() && host.isBookmark(now.key()));
+        Nodes.show(bell, now.isNode() && host.isWatched(now.key()));
+        if (now.row() instanceof TreeRow.Node node) {
+            showNode(now, node, entry.orElseThrow());
+        } else {
+            showPlaceholder(now.row());
+        }
+    }
+
+    private void showNode(TreeLine now, TreeRow.Node row, TreeEntry entry) {
+        String shownName = now.depth() == 0 ? entry.key().toString() : entry.name();
+        String end = row.count().isPresent() ? Texts.number(row.count().getAsInt()) : "";
+        String time = "";
+        if (entry.expiration().isPresent()) {
+            time = Durations.text(
+                    Duration.between(clock.instant(), entry.expiration().orElseThrow()));
+        }
+        Optional<Filter.Span> span = host.filter().in(shownName);
+        int from = span.map(Filter.Span::from).orElse(shownName.length());
+        int to = span.map(Filter.Span::to).orElse(shownName.length());
+        showName(shownName.substring(0, from), shownName.substring(from, to), shownName.substring(to));
+        preview.setText(entry.valuePreview());
+        badge.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time.isEmpty() ? end : time);
+        Nodes.show(badge, !badge.getText().isEmpty());
+        setAccessibleText(texts.get(
+                "tree.line.accessible",
+                texts.get(kind(now.state())),
+                shownName,
+                end.isEmpty() ? "" : texts.get("tree.line.count", end),
+                accessibleTtl(texts, entry, time),
+                host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
+                texts.get("tree.line.level", now.depth() + 1),
+                host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
+                host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
+                host.isWatched(entry.key()) ? texts.get("tree.line.watched") : ""));
+    }
+
+    /** The part of a row's accessible text that says when it expires. */
+    static String accessibleTtl(Texts texts, TreeEntry entry, String time) {
+        if (entry.hasUnknownTtl()) {
+            return ", " + texts.get("details.lease");
+        }
+        return time.isEmpty() ? "" : texts.get("tree.line.time", time);
+    }
+
+    private static String kind(TreeLine.State state) {
+        return switch (state) {
+            case LEAF -> "tree.line.key";
+            case CLOSED -> "tree.line.closed";
+            case OPEN -> "tree.line.open";
+        };
+    }
+
+    private void showPlaceholder(TreeRow row) {
+        String title = switch (row) {
+            case TreeRow.Loading loading
+            when loading.bytes() > 0 ->
+                texts.get("tree.loading.progress", Texts.number(loading.children()), loading.bytes() / 1e6);
+            case TreeRow.Loading _ -> texts.get("tree.loading");
+            case TreeRow.Nothing nothing ->
+                switch (nothing.reason()) {
+                    case EMPTY -> texts.get("tree.empty");
+                    case FILTERED -> texts.get("tree.filtered");
+                    case FILTERED_SO_FAR -> texts.get("tree.filtered.soFar");
+                    case CANCELLED -> texts.get("tree.cancelled");
+                    case TOO_MANY -> texts.get("tree.tooMany", Texts.number(DirectoryLoads.MAX_CHILDREN));
+                };
+            case TreeRow.Unreadable _ -> texts.get("tree.unreadable");
+            case TreeRow.Node node -> node.entry().name();
+        };
+        String rest = row instanceof TreeRow.Unreadable(var _, String problem) ? problem : "";
+        showName(title, "", "");
+        preview.setText(rest);
+        Nodes.show(badge, false);
+        setAccessibleText(title + " " + rest);
+    }
+
+    private Icon glyphOf(TreeLine now) {
+        return switch (now.row()) {
+            case TreeRow.Node node when host.isHidden(node.entry().key()) -> Icon.HIDDEN;
+            case TreeRow.Node node
+            when node.entry().isDirectory() ->
+                now.state() == TreeLine.State.OPEN ? Icon.DIRECTORY_OPEN : Icon.DIRECTORY;
+            case TreeRow.Node _ -> Icon.KEY;
+            case TreeRow.Loading _ -> Icon.STARTING;
+            case TreeRow.Nothing _ -> Icon.INFO;
+            case TreeRow.Unreadable _ -> Icon.WARNING;
+        };
+    }
+
+    private void pressed(MouseEvent press) {
+        if (shown.isEmpty() || isOn(press, cancel)) {
+            return;
+        }
+        TreeLine now = shown.get();
+        if (now.state() != TreeLine.State.LEAF && isOn(press, arrow)) {
+            host.toggle(now.key());
+        } else {
+            host.pressed(now, press);
+        }
+        press.consume();
+    }
+
+    private void clicked(MouseEvent click) {
+        if (shown.isPresent() && !isOn(click, cancel) && !isOn(click, arrow)) {
+            host.clicked(shown.get(), click);
+            click.consume();
+        }
+    }
+
+    private void showName(String start, String found, String rest) {
+        before.setText(start);
+        match.setText(found);
+        after.setText(rest);
+        Nodes.show(match, !found.isEmpty());
+        Nodes.show(after, !rest.isEmpty());
+        nameTooltip.ifPresent(tip -> tip.setText(start + found + rest));
+    }
+
+    private void updateTooltip(boolean isTruncated) {
+        nameTooltip.ifPresent(tip -> Tooltip.uninstall(name, tip));
+        nameTooltip = isTruncated
+                ? Optional.of(new Tooltip(before.getText() + match.getText() + after.getText()))
+                : Optional.empty();
+        nameTooltip.ifPresent(tip -> Tooltip.install(name, tip));
+    }
+
+    private void toggleFrom(TreeLine.State state) {
+        shown.filter(line -> line.state() == state).ifPresent(line -> host.toggle(line.key()));
+    }
+
+    private static boolean isOn(MouseEvent event, Region part) {
+        return part.isVisible()
+                && part.localToScene(part.getLayoutBounds()).contains(event.getSceneX(), event.getSceneY());
+    }
+
+    private void cancel() {
+        shown.ifPresent(now -> host.cancel(now.row().path()));
+    }
+}

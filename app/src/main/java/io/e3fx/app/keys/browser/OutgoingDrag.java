@@ -1,0 +1,67 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.app.ui.Ticker;
+import io.e3fx.client.transport.Scheduler;
+import javafx.event.EventHandler;
+import javafx.geometry.Point2D;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Scene;
+import javafx.scene.input.DragEvent;
+import javafx.scene.robot.Robot;
+import javafx.stage.Window;
+
+/**
+ * Tracks a drag that offers files, and writes them only once it leaves the window, so a drag inside the window puts no
+ * value on disk. Confined to the FX thread.
+ */
+final class OutgoingDrag {
+
+    private final Scene scene;
+    private final TreeDrops drops;
+    private final Robot robot = new Robot();
+    private final DragDeparture departure = new DragDeparture();
+    private final Ticker ticking = new Ticker(Scheduler.SYSTEM, DragDeparture.INTERVAL, this::poll);
+    private final EventHandler<DragEvent> filter = this::observe;
+    private boolean isDroppedInside;
+
+    private OutgoingDrag(Scene scene, TreeDrops drops) {
+        this.scene = scene;
+        this.drops = drops;
+    }
+
+    /** Follows the drag that is beginning in this scene, until it is done. */
+    static void follow(Scene scene, TreeDrops drops) {
+        OutgoingDrag drag = new OutgoingDrag(scene, drops);
+        scene.addEventFilter(DragEvent.ANY, drag.filter);
+        drag.ticking.play();
+    }
+
+    private void observe(DragEvent event) {
+        var type = event.getEventType();
+        if (type == DragEvent.DRAG_OVER) {
+            departure.over(new Point2D(event.getScreenX(), event.getScreenY()));
+        } else if (type == DragEvent.DRAG_EXITED) {
+            departure.exited(robot.getMousePosition());
+        } else if (type == DragEvent.DRAG_DROPPED) {
+            isDroppedInside = true;
+            ticking.stop();
+        } else if (type == DragEvent.DRAG_DONE) {
+            ticking.stop();
+            scene.removeEventFilter(DragEvent.ANY, filter);
+            if (!isDroppedInside && event.getTransferMode() != null) {
+                drops.writeFiles(); // The drop came before the next poll.
+            }
+            // Windows may report no transfer mode even though Explorer took the files.
+            drops.releaseFiles(isDroppedInside || (event.getTransferMode() == null && departure.restsInside()));
+        }
+    }
+
+    private void poll() {
+        Window window = scene.getWindow();
+        Rectangle2D bounds = new Rectangle2D(window.getX(), window.getY(), window.getWidth(), window.getHeight());
+        if (departure.poll() || !bounds.contains(robot.getMousePosition())) {
+            ticking.stop();
+            drops.writeFiles();
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.client.Key;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Handles drops and pastes in the tree, after previewing their effect. Confined to the FX thread. */
+public interface TreeDrops {
+
+    enum Kind {
+        MOVE,
+        COPY
+    }
+
+    /** Moves or copies keys and directories into a directory. */
+    void transfer(List<Key> keys, Key directory, Kind kind);
+
+    /** Imports files as keys into a directory. */
+    void files(List<Path> files, Key directory);
+
+    /** Starts reading the keys into memory, in case they are dragged out of the window as files. */
+    void prepareFiles(List<Key> keys);
+
+    /** Whether the dragged keys are still being read. */
+    boolean isPreparingFiles();
+
+    /** The paths that the keys' files will have; empty until the keys have been read. */
+    List<Path> preparedFiles(List<Key> keys);
+
+    /** Begins to write the prepared files, because the drag has left the window. */
+    void writeFiles();
+
+    /**
+     * Ends the drag of the prepared files.
+     *
+     * @param areUnused whether no other program can have received them
+     */
+    void releaseFiles(boolean areUnused);
+}

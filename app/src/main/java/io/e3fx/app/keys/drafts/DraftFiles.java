@@ -1,0 +1,137 @@
+package io.e3fx.app.keys.drafts;
+
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Digests;
+import io.e3fx.files.Folders;
+import io.e3fx.client.Key;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Stores the drafts of one cluster, one file per key. Files are replaced atomically and are readable only by their
+ * owner. Must not be called on the FX thread. Confined to one thread at a time.
+ */
+public final class DraftFiles {
+
+    /** The limit for one file, which holds both the base and the edited value. Larger files stay on disk unread. */
+    static final long MAX_FILE_BYTES = 64L * 1024 * 1024;
+
+    private static final String SUFFIX = ".draft";
+    private static final String CORRUPT_SUFFIX = ".damaged";
+
+    /** The worst-case ratio of file size to memory size: a two-byte character is escaped as six bytes. */
+    private static final int GROWTH = 3;
+
+    private final Path folder;
+    private final DraftLimits limits;
+
+    /** The folder need not exist. */
+    public DraftFiles(Path folder, DraftLimits limits) {
+        this.folder = folder;
+        this.limits = limits;
+    }
+
+    /**
+     * The result of loading the folder.
+     *
+     * @param corrupt the unreadable files, which were renamed so that nothing overwrites them
+     */
+    public record Found(List<Draft> drafts, List<Path> corrupt) {}
+
+    /** Loads drafts up to the limits. The rest stay on disk. */
+    Found load() throws IOException {
+        List<Draft> drafts = new ArrayList<>();
+        List<Path> corrupt = new ArrayList<>();
+        for (Path file : files()) {
+            if (!limits.hasCapacity(drafts)) {
+                break;
+            }
+            Optional<Draft> draft = read(file);
+            if (draft.isEmpty()) {
+                corrupt.add(quarantine(file));
+                continue;
+            }
+            drafts.add(draft.get());
+            // Format 1 derived the name from another spelling of the key.
+            Path expected = file(draft.get().key());
+            if (!Files.exists(expected)) {
+                Files.move(file, expected);
+            }
+        }
+        return new Found(drafts, corrupt);
+    }
+
+    private List<Path> files() throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+        }
+    }
+
+    private static Path quarantine(Path file) throws IOException {
+        Path aside = file.resolveSibling(file.getFileName() + CORRUPT_SUFFIX);
+        return Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private Optional<Draft> read(Path file) {
+        try {
+            if (Files.size(file) > MAX_FILE_BYTES) {
+                return Optional.empty();
+            }
+            return Optional.of(DraftJson.parse(Files.readString(file, StandardCharsets.US_ASCII)));
+        } catch (IOException | IllegalArgumentException | DateTimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Replaces the stored draft of the same key.
+     *
+     * @throws IOException with the file's name
+     */
+    void save(Draft draft) throws IOException {
+        Folders.createPrivate(folder);
+        byte[] content = DraftJson.render(fitting(draft)).getBytes(StandardCharsets.US_ASCII);
+        AtomicFile.writeSecret(file(draft.key()), out -> out.write(content));
+    }
+
+    /** Omits the merge if it would make the file too large to be read back. */
+    private static Draft fitting(Draft draft) {
+        return GROWTH * draft.bytes() > MAX_FILE_BYTES ? draft.withoutMerge() : draft;
+    }
+
+    /** Deletes the draft's file, unless another instance of the app has since stored a different draft in it. */
+    void remove(Draft draft) throws IOException {
+        Path file = file(draft.key());
+        if (read(file).filter(there -> !isSame(there, fitting(draft))).isEmpty()) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Used instead of {@code equals} because the file does not store the remaining TTL. */
+    private static boolean isSame(Draft one, Draft other) {
+        return one.text().equals(other.text())
+                && one.base().modRevision() == other.base().modRevision()
+                && one.merge()
+                        .map(UnfinishedMerge::progress)
+                        .equals(other.merge().map(UnfinishedMerge::progress));
+    }
+
+    /** Hashes the key, which may be too long for a file name or contain illegal characters. */
+    private Path file(Key key) {
+        String name = key + (key.separator() == Key.SLASH ? "" : "\0" + key.separator()) + (key.isOwn() ? "\0" : "");
+        byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));
+        return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
+    }
+}

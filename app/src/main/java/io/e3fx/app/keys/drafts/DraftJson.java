@@ -1,0 +1,109 @@
+package io.e3fx.app.keys.drafts;
+
+import io.e3fx.app.ui.diff.MergeProgress;
+import io.e3fx.app.session.connection.Format1;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** A draft as JSON in ASCII. Binary data is in base64, in a field whose name ends in {@code Base64}. */
+final class DraftJson {
+
+    private static final int VERSION = 2;
+    private static final String BASE64 = "Base64";
+
+    private DraftJson() {}
+
+    static String render(Draft draft) {
+        JsonObject json = JsonObject.EMPTY
+                .with("version", VERSION)
+                .and(json("key", draft.key().bytes()))
+                .with("separator", draft.key().separator())
+                .with("own", draft.key().isOwn())
+                .and(json(draft.base(), Names.BASE))
+                .and(json("text", draft.text()))
+                .and(draft.merge()
+                        .map(merge -> json(merge.theirs(), Names.THEIRS))
+                        .orElse(JsonObject.EMPTY))
+                .with("merged", draft.merge().map(merge -> merge.progress().text()))
+                .with("conflicts", draft.merge().map(merge -> merge.progress().conflicts()));
+        return JsonStyle.ASCII.write(json.withoutNulls());
+    }
+
+    /** Reads either format. A corrupt draft may also cause an IllegalArgumentException or a DateTimeException. */
+    static Draft parse(String text) throws IOException {
+        JsonObject json = JsonObject.parse(text);
+        if (!isFormat1(json) && json.number("version") != VERSION) {
+            throw new IOException("unknown draft format");
+        }
+        Optional<UnfinishedMerge> merge = json.get("merged", String.class)
+                .map(merged -> new UnfinishedMerge(
+                        node(json, Names.THEIRS),
+                        MergeProgress.parse(merged, json.require("conflicts", String.class))));
+        return new Draft(node(json, Names.BASE), bytes(json, "text"), merge);
+    }
+
+    /** The JSON field names for a node. */
+    private record Names(String value, String modRevision, String createRevision, String expiration, String lease) {
+        static final Names BASE = new Names("base", "modifiedIndex", "createdIndex", "expiration", "lease");
+        static final Names THEIRS =
+                new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration", "theirLease");
+    }
+
+    private static JsonObject json(KeyNode node, Names names) {
+        return json(names.value(), node.value().orElse(Bytes.EMPTY))
+                .with(names.modRevision(), node.modRevision())
+                .with(names.createRevision(), node.createRevision())
+                .with(names.expiration(), node.expiration())
+                .with(names.lease(), node.lease() == 0 ? JsonObject.NULL : node.lease());
+    }
+
+    private static KeyNode node(JsonObject json, Names names) {
+        return new KeyNode(
+                key(json),
+                Optional.of(bytes(json, names.value())),
+                false,
+                json.get(names.expiration(), String.class).map(Instant::parse),
+                Optional.empty(),
+                List.of(),
+                json.require(names.modRevision(), Long.class),
+                json.require(names.createRevision(), Long.class),
+                json.get(names.lease(), Long.class).orElse(0L),
+                0);
+    }
+
+    private static JsonObject json(String name, Bytes value) {
+        return value.isText()
+                ? JsonObject.EMPTY.with(name, value.text())
+                : JsonObject.EMPTY.with(name + BASE64, value.base64());
+    }
+
+    private static boolean isFormat1(JsonObject json) {
+        return json.number("version") == 1;
+    }
+
+    private static Bytes bytes(JsonObject json, String name) {
+        if (isFormat1(json)) {
+            return Format1.value(json.require(name, String.class));
+        }
+        return json.get(name, String.class)
+                .map(Bytes::of)
+                .orElseGet(() -> Bytes.ofBase64(json.require(name + BASE64, String.class)));
+    }
+
+    private static Key key(JsonObject json) {
+        if (isFormat1(json)) {
+            return Format1.key(json.require("key", String.class));
+        }
+        if (json.text("separator").length() != 1) {
+            throw new IllegalArgumentException("invalid separator");
+        }
+        return new Key(bytes(json, "key"), json.text("separator").charAt(0), json.require("own", Boolean.class));
+    }
+}

@@ -1,0 +1,21 @@
+package io.e3fx.app.keys.drafts;
+
+import java.util.Collection;
+
+/**
+ * Limits on the drafts of one cluster. Immutable.
+ *
+ * @param maxDrafts the most that can plausibly be work in progress
+ * @param maxBytes the total size, limited because all drafts are loaded into memory when the cluster is opened
+ */
+public record DraftLimits(int maxDrafts, long maxBytes) {
+
+    /** Allows 200 drafts, or 16 drafts of one-megabyte values. */
+    public static final DraftLimits DEFAULTS = new DraftLimits(200, 64L * 1024 * 1024);
+
+    /** Whether another draft may be added to these. */
+    public boolean hasCapacity(Collection<Draft> drafts) {
+        return drafts.size() < maxDrafts
+                && drafts.stream().mapToLong(Draft::bytes).sum() < maxBytes;
+    }
+}

@@ -1,0 +1,84 @@
+package io.e3fx.app.keys.drafts;
+
+import io.e3fx.client.Key;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Synchronizes the draft files with the current drafts, tracking which ones have been written. Must not be called on
+ * the FX thread. Thread-safe.
+ */
+public final class DraftWriter {
+
+    private final DraftFiles files;
+    private final DraftLimits limits;
+    private final Map<Key, Draft> written = new HashMap<>();
+
+    public DraftWriter(DraftFiles files, DraftLimits limits) {
+        this.files = files;
+        this.limits = limits;
+    }
+
+    /**
+     * The result of a write.
+     *
+     * @param problem the first I/O error; the next attempt retries everything that failed
+     * @param omitted the keys whose drafts exceed the limits
+     */
+    public record Outcome(Optional<String> problem, List<Key> omitted) {}
+
+    public synchronized DraftFiles.Found load() throws IOException {
+        DraftFiles.Found found = files.load();
+        found.drafts().forEach(draft -> written.put(draft.key(), draft));
+        return found;
+    }
+
+    /** Writes new and changed drafts and deletes obsolete ones. At the limit, drafts already on disk take priority. */
+    public synchronized Outcome write(Map<Key, Draft> wanted) {
+        List<String> problems = new ArrayList<>();
+        List<Key> omitted = new ArrayList<>();
+        for (Draft draft : List.copyOf(written.values())) {
+            if (!wanted.containsKey(draft.key()) && attempt(problems, () -> files.remove(draft))) {
+                written.remove(draft.key());
+            }
+        }
+        List<Draft> accepted = new ArrayList<>();
+        for (Draft draft : ordered(wanted)) {
+            if (!limits.hasCapacity(accepted)) {
+                omitted.add(draft.key());
+                continue;
+            }
+            accepted.add(draft);
+            if (!draft.equals(written.get(draft.key())) && attempt(problems, () -> files.save(draft))) {
+                written.put(draft.key(), draft);
+            }
+        }
+        return new Outcome(problems.stream().findFirst(), List.copyOf(omitted));
+    }
+
+    private List<Draft> ordered(Map<Key, Draft> wanted) {
+        return wanted.values().stream()
+                .sorted(Comparator.comparing((Draft draft) -> !written.containsKey(draft.key()))
+                        .thenComparing(Draft::key))
+                .toList();
+    }
+
+    private static boolean attempt(List<String> problems, Action action) {
+        try {
+            action.run();
+            return true;
+        } catch (IOException failure) {
+            problems.add(String.valueOf(failure.getMessage()));
+            return false;
+        }
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+}

@@ -1,0 +1,156 @@
+package io.e3fx.app.keys.editor;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.client.kv.KeyNode;
+import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/** The exact name, revisions, size, lease, TTL and recent history of the selected key. */
+public final class DetailsView extends ScrollPane implements AutoCloseable {
+
+    /** A longer key is truncated for display, but copied in full. */
+    private static final int MAX_KEY_CHARS = 400;
+
+    private final Texts texts;
+    private final TtlPane ttl;
+    private final Optional<RecentHistoryPane> history;
+    private final ConnectionSettings access;
+    private final MenuButton copyAs;
+    private final VBox properties = new VBox();
+    private final VBox content = new VBox();
+    private final Subscriptions subscriptions = new Subscriptions();
+    private Optional<KeyNode> shown = Optional.empty();
+
+    /**
+     * Shows the model's key.
+     *
+     * @param ttl closed with this view
+     * @param history absent if the API has no history; closed with this view
+     * @param copyItems the items of the "Copy as" menu
+     * @param mailbox delays the details until one pulse after the value, to avoid one long UI stall
+     */
+    public DetailsView(
+            EditorViewModel model,
+            Texts texts,
+            TtlPane ttl,
+            Optional<RecentHistoryPane> history,
+            ConnectionSettings access,
+            List<MenuItem> copyItems,
+            FxMailbox mailbox) {
+        this.texts = texts;
+        this.ttl = ttl;
+        this.history = history;
+        this.access = access;
+        copyAs = new MenuButton(texts.get("menu.copyAs"));
+        copyAs.setId("copy-as");
+        copyAs.getItems().setAll(copyItems);
+        copyAs.getStyleClass().add(Styles.SMALL);
+        copyAs.setMinWidth(USE_PREF_SIZE);
+        HBox head = new HBox(Nodes.label(texts.get("details.title"), "section-title"), Nodes.spacer(), copyAs);
+        head.setAlignment(Pos.CENTER_LEFT);
+        getStyleClass().addAll("details", "edge-to-edge");
+        properties.getStyleClass().add("details-properties");
+        content.getStyleClass().add("details-content");
+        content.getChildren().addAll(head, properties);
+        setContent(content);
+        setFitToWidth(true);
+        setHbarPolicy(ScrollBarPolicy.NEVER);
+        subscriptions.add(model.stateProperty()
+                .subscribe(
+                        _ -> mailbox.post(() -> show(model.stateProperty().get().shown()))));
+    }
+
+    /** Disables the controls that change the TTL. */
+    public void setTtlDenied(boolean isDenied) {
+        ttl.setDenied(isDenied);
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        ttl.close();
+        history.ifPresent(RecentHistoryPane::close);
+    }
+
+    private void show(Optional<KeyNode> node) {
+        if (node.equals(shown) && !properties.getChildren().isEmpty()) {
+            return;
+        }
+        shown = node;
+        copyAs.setDisable(node.isEmpty());
+        properties.getChildren().clear();
+        node.ifPresentOrElse(
+                this::addProperties,
+                () -> properties.getChildren().add(wrapping(texts.get("details.nothing"), "remark")));
+
+        // A v3 directory is only a prefix, and has no TTL.
+        Optional<KeyNode> expiring =
+                node.filter(now -> !now.key().isRoot() && (access.has(Trait.DIRECTORIES) || !now.isDirectory()));
+        expiring.ifPresent(ttl::show);
+        include(ttl, expiring.isPresent());
+        history.ifPresent(pane -> {
+            expiring.ifPresent(pane::show);
+            include(pane, expiring.isPresent());
+        });
+    }
+
+    /** Adds or removes a part. A part that is already present is not re-added, because it would lose the focus. */
+    private void include(Node part, boolean isIncluded) {
+        if (!isIncluded) {
+            content.getChildren().remove(part);
+        } else if (part.getParent() == null) {
+            content.getChildren().add(part);
+        }
+    }
+
+    private void addProperties(KeyNode node) {
+        String name = node.key().toString();
+        Label key = wrapping(
+                name.length() > MAX_KEY_CHARS ? name.substring(0, MAX_KEY_CHARS) + "\u2026" : name, "command-text");
+        key.setId("exact-key");
+        VBox named = new VBox(
+                Nodes.label(texts.get(node.isDirectory() ? "details.directory" : "details.key"), "property-name"), key);
+        named.getStyleClass().add("exact-key");
+        properties.getChildren().add(named);
+        if (node.createRevision() > 0) {
+            property("details.modifiedIndex", "modified-index", Texts.number(node.modRevision()));
+            property("details.createdIndex", "created-index", Texts.number(node.createRevision()));
+        }
+        if (node.version() > 0) {
+            property("details.version", "version", Texts.number(node.version()));
+        }
+        node.value()
+                .ifPresent(value ->
+                        property("details.size", "size", texts.get("details.bytes", Texts.number(value.size()))));
+        if (access.has(Trait.LEASES) && !node.isDirectory() && !node.expires()) {
+            property("details.lease", "no-lease", texts.get("details.lease.none"));
+        }
+    }
+
+    private static Label wrapping(String text, String styleClass) {
+        Label label = Nodes.label(text, styleClass);
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
+        return label;
+    }
+
+    private void property(String name, String id, String value) {
+        Label label = Nodes.label(value, "property-value");
+        label.setId(id);
+        properties.getChildren().add(new PropertyLine(texts.get(name), label));
+    }
+}

@@ -1,0 +1,221 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.drafts.DraftFiles;
+import io.e3fx.app.keys.drafts.DraftWriter;
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.Key;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javafx.util.Subscription;
+
+/**
+ * Restores and persists the drafts of one cluster for all pages that show it. Edits reach the disk after a short delay,
+ * so they survive a crash. A key has at most one draft: while one page owns it, no other page can edit the key. When a
+ * page closes, its drafts move to another page, or wait for the next one to open. Confined to the FX thread, except for
+ * writing.
+ */
+final class DraftStore {
+
+    /**
+     * The delay before writing. It keeps the disk from slowing down typing, and bounds the loss if the process is
+     * killed.
+     */
+    static final Duration WRITE_DELAY = Duration.ofMillis(200);
+
+    /** The delay before the first retry when the disk is full or unavailable. It doubles with each attempt. */
+    static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+
+    /** Caps the backoff, so that drafts are written soon after the user frees disk space. */
+    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+
+    private final DraftWriter writer;
+    private final Background background;
+    private final Duration firstRetry;
+    private final List<Page> pages = new ArrayList<>();
+
+    /** Drafts that no page owns. */
+    private final Map<Key, Draft> unowned = new HashMap<>();
+
+    private final Object lock = new Object();
+    private Map<Key, Draft> wanted = Map.of();
+    private boolean isScheduled;
+
+    private boolean isLoading;
+    private boolean isLoaded;
+    private Duration retry;
+    private boolean isRetryDue;
+    private boolean isProblemReported;
+    private boolean isOmissionReported;
+
+    /** Creates a store that reads its files when the first page joins. */
+    DraftStore(DraftWriter writer, Background background, Duration firstRetry) {
+        this.writer = writer;
+        this.background = background;
+        this.firstRetry = firstRetry;
+        this.retry = firstRetry;
+    }
+
+    /**
+     * Restores the unowned drafts into the page, then persists the page's drafts until the subscription is cancelled.
+     */
+    Subscription join(EditorViewModel editor, Drafts.Listener listener) {
+        Page page = new Page(editor, listener);
+        pages.add(page);
+        editor.yieldTo(key -> isElsewhere(key, page));
+        if (isLoaded) {
+            attach(page);
+        } else if (!isLoading) {
+            isLoading = true;
+            background.run(this::load, this::loaded);
+        }
+        return () -> leave(page);
+    }
+
+    private DraftFiles.Found load() {
+        try {
+            return writer.load();
+        } catch (IOException failure) {
+            String problem = String.valueOf(failure.getMessage());
+            background.mailbox().post(() -> report(new Drafts.StorageError.NotWritten(problem)));
+            return new DraftFiles.Found(List.of(), List.of());
+        }
+    }
+
+    private void loaded(DraftFiles.Found found) {
+        isLoaded = true;
+        found.drafts().forEach(draft -> unowned.putIfAbsent(draft.key(), draft));
+        if (!pages.isEmpty() && !found.corrupt().isEmpty()) {
+            pages.getFirst().listener.corrupt(found.corrupt().size());
+        }
+        List.copyOf(pages).forEach(this::attach);
+        scheduleWrite();
+    }
+
+    private void attach(Page page) {
+        List<Draft> returning = List.copyOf(unowned.values());
+        unowned.clear();
+        page.take(returning);
+        page.subscription = page.editor.draftsProperty().subscribe(_ -> scheduleWrite());
+    }
+
+    private void leave(Page page) {
+        page.subscription.unsubscribe();
+        page.editor.yieldTo(_ -> false);
+        if (!pages.remove(page)) {
+            return;
+        }
+        Collection<Draft> left = page.editor.draftsProperty().get().values();
+        if (pages.isEmpty() || !isLoaded) {
+            left.forEach(draft -> unowned.putIfAbsent(draft.key(), draft));
+        } else {
+            pages.getFirst().take(left);
+        }
+    }
+
+    private boolean isElsewhere(Key key, Page page) {
+        return pages.stream()
+                .anyMatch(other ->
+                        other != page && other.editor.draftsProperty().get().containsKey(key));
+    }
+
+    private void report(Drafts.StorageError storageError) {
+        if (!pages.isEmpty()) {
+            pages.getFirst().listener.warn(storageError);
+        }
+    }
+
+    /** Returns all drafts to persist. If two pages have a draft of the same key, the first page wins. */
+    private Map<Key, Draft> all() {
+        Map<Key, Draft> all = new HashMap<>(unowned);
+        pages.forEach(page -> page.editor.draftsProperty().get().forEach(all::putIfAbsent));
+        return Map.copyOf(all);
+    }
+
+    private void scheduleWrite() {
+        Map<Key, Draft> next = all();
+        synchronized (lock) {
+            wanted = next;
+            if (isScheduled) {
+                return;
+            }
+            isScheduled = true;
+        }
+        background.run(
+                () -> {
+                    pause();
+                    return writer.write(take());
+                },
+                this::written);
+    }
+
+    private Map<Key, Draft> take() {
+        synchronized (lock) {
+            isScheduled = false;
+            return wanted;
+        }
+    }
+
+    private void pause() {
+        try {
+            background.scheduler().sleep(WRITE_DELAY);
+        } catch (InterruptedException _) {
+            // The app is exiting: write the pending drafts immediately.
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void written(DraftWriter.Outcome outcome) {
+        outcome.problem().ifPresentOrElse(this::failed, this::recovered);
+        if (!outcome.omitted().isEmpty() && !isOmissionReported) {
+            report(new Drafts.StorageError.LimitExceeded(outcome.omitted()));
+        }
+        isOmissionReported = !outcome.omitted().isEmpty();
+    }
+
+    private void failed(String problem) {
+        if (!isProblemReported) {
+            isProblemReported = true;
+            report(new Drafts.StorageError.NotWritten(problem));
+        }
+        if (isRetryDue) {
+            return;
+        }
+        isRetryDue = true;
+        background.mailbox().postAfter(retry, () -> {
+            isRetryDue = false;
+            scheduleWrite();
+        });
+        Duration twice = retry.multipliedBy(2);
+        retry = twice.compareTo(MAX_RETRY) < 0 ? twice : MAX_RETRY;
+    }
+
+    private void recovered() {
+        isProblemReported = false;
+        retry = firstRetry;
+    }
+
+    /** One page that shows the cluster. */
+    private static final class Page {
+        private final EditorViewModel editor;
+        private final Drafts.Listener listener;
+        private Subscription subscription = Subscription.EMPTY;
+
+        Page(EditorViewModel editor, Drafts.Listener listener) {
+            this.editor = editor;
+            this.listener = listener;
+        }
+
+        void take(Collection<Draft> returning) {
+            editor.restore(returning);
+            if (!returning.isEmpty()) {
+                listener.restored(returning.stream().map(Draft::key).sorted().toList());
+            }
+        }
+    }
+}

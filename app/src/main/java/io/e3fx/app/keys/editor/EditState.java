@@ -1,0 +1,248 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.WriteOutcome;
+import java.util.Optional;
+
+/**
+ * The editor's state for one key: a pure state machine driven by {@link #next}. No change on the server ever discards a
+ * draft. Immutable.
+ */
+public sealed interface EditState {
+
+    /** No key is selected. */
+    record Nothing() implements EditState {}
+
+    /** The node is being read. */
+    record Loading(Key key) implements EditState {}
+
+    /**
+     * The key or directory does not exist.
+     *
+     * @param how the cause of the removal; unknown if a read found the key missing
+     */
+    record Gone(Key key, Theirs.Removal how) implements EditState {}
+
+    record Unreadable(Key key, EtcdException problem) implements EditState {}
+
+    /**
+     * The server's version of a key or directory is shown.
+     *
+     * @param noteText a notice to show with it
+     */
+    record Viewing(KeyNode node, ViewNote noteText) implements EditState {
+        public Viewing(KeyNode node) {
+            this(node, ViewNote.NONE);
+        }
+    }
+
+    /** A notice that is shown with the value. */
+    enum ViewNote {
+        NONE,
+        /** The server already had the draft's value, so nothing was written. */
+        ALREADY_SO,
+        /** The save got no response, but a later read showed that it was applied. */
+        SAVED_AFTER_ALL,
+        /** Editing is blocked because the draft limit has been reached. */
+        TOO_MANY_DRAFTS,
+        /** Editing is blocked because another page of the cluster has a draft of the key. */
+        DRAFT_ELSEWHERE
+    }
+
+    /**
+     * The value is being edited.
+     *
+     * @param base the key as it was read; a save is conditional on its mod revision
+     * @param draft the edited value
+     * @param theirs any concurrent change on the server
+     * @param note the outcome of the last attempt to save
+     */
+    record Editing(KeyNode base, Bytes draft, Theirs theirs, Note note) implements EditState {
+        /** Whether a save would change anything. */
+        public boolean isChanged() {
+            return !base.value().orElse(Bytes.EMPTY).equals(draft);
+        }
+
+        /** Whether a concurrent change has set the key to the draft's value. */
+        public boolean isAlreadyThere() {
+            return theirs instanceof Theirs.Changed(KeyNode node)
+                    && node.value().orElse(Bytes.EMPTY).equals(draft);
+        }
+    }
+
+    /** A save is in flight. */
+    record Saving(KeyNode base, Bytes draft, Theirs theirs) implements EditState {}
+
+    /** A save was rejected because the key has changed. The current value is being read for comparison. */
+    record Comparing(KeyNode base, Bytes draft) implements EditState {}
+
+    /** A save got no response. The key is being read to find out whether the save was applied. */
+    record Resolving(KeyNode base, Bytes draft, String details) implements EditState {}
+
+    /** The state of the key on the server, relative to the draft's base. */
+    sealed interface Theirs {
+        /** The value has not changed since it was read. */
+        record Same() implements Theirs {}
+
+        /** The key was changed, by another client or elsewhere in this app. */
+        record Changed(KeyNode node) implements Theirs {}
+
+        /**
+         * The key was removed.
+         *
+         * @param modRevision the revision of the removal, or 0 if unknown
+         */
+        record Removed(long modRevision, Removal how) implements Theirs {}
+
+        /** The cause of a removal. */
+        enum Removal {
+            /** A read found the key missing, so the cause is unknown. */
+            UNKNOWN,
+            DELETED,
+            /** The TTL of the key or of a parent directory expired. */
+            EXPIRED
+        }
+    }
+
+    /** The outcome of the last attempt to save. */
+    sealed interface Note {
+        /** There was no attempt, or its outcome has been dealt with. */
+        record None() implements Note {}
+
+        /** Another write came first; nothing was overwritten. */
+        record Conflict() implements Note {}
+
+        /** Only the key's TTL had changed. The base value is still current, so saving again will succeed. */
+        record Renewed() implements Note {}
+
+        /** The save was definitely not applied. */
+        record Failed(EtcdException problem) implements Note {}
+
+        /** A conflict that is shown as a failed save. */
+        record GuardFailed(ConflictText text) implements Note {}
+
+        /** The save got no response, and the new value is not visible on the server so far. */
+        record Unknown(String details) implements Note {}
+
+        /** The save was not sent because it would corrupt the value. The user must confirm it. */
+        record Warned(ValueWarning warning) implements Note {}
+    }
+
+    /** An event that drives the state machine. */
+    sealed interface Input {
+        /** The selection changed. */
+        record Selected(Optional<Key> key) implements Input {}
+
+        /** The key was read. */
+        record Read(KeyNode node) implements Input {}
+
+        /** The key of a restored draft was read. Its base may be from before a rollback, so indexes are not compared. */
+        record Reread(KeyNode node) implements Input {}
+
+        /** A read found that the key does not exist. */
+        record NotFound(Key key) implements Input {}
+
+        /** The key could not be read. */
+        record NotRead(Key key, EtcdException problem) implements Input {}
+
+        /** Editing begins. */
+        record Begin() implements Input {}
+
+        /** Editing was requested but is blocked. */
+        record Hold(ViewNote reason) implements Input {}
+
+        /** The user edited the draft. */
+        record Typed(Bytes draft) implements Input {}
+
+        /** The user requested a save. */
+        record Save() implements Input {}
+
+        /** The user confirmed a save despite a warning. */
+        record SaveAnyway() implements Input {}
+
+        /** The user asked to recreate the removed key from the draft. */
+        record Recreate() implements Input {}
+
+        /** The save has completed. */
+        record Written(WriteOutcome outcome, Optional<ConflictText> conflictText) implements Input {
+            public Written(WriteOutcome outcome) {
+                this(outcome, Optional.empty());
+            }
+        }
+
+        /** The watch reported a new version of the key. */
+        record ServerChanged(KeyNode node) implements Input {}
+
+        /** The watch reported that the key was removed. */
+        record ServerRemoved(Key key, long modRevision, Theirs.Removal how) implements Input {}
+
+        /** The user discarded the draft. */
+        record Revert() implements Input {}
+
+        /** The user discarded the draft in favour of the server's value. */
+        record TakeTheirs() implements Input {}
+
+        /** The user kept the draft, so the next save overwrites the server's current value. */
+        record KeepMine() implements Input {}
+
+        /**
+         * The user completed a merge.
+         *
+         * @param draft the merged value
+         * @param theirs the server's version that was merged, which becomes the base of the next save
+         */
+        record Merged(Bytes draft, KeyNode theirs) implements Input {}
+    }
+
+    static EditState initial() {
+        return new Nothing();
+    }
+
+    /** The key that this state refers to. */
+    default Optional<Key> path() {
+        return switch (this) {
+            case Nothing _ -> Optional.empty();
+            case Loading loading -> Optional.of(loading.key());
+            case Gone gone -> Optional.of(gone.key());
+            case Unreadable unreadable -> Optional.of(unreadable.key());
+            case Viewing viewing -> Optional.of(viewing.node().key());
+            case Editing editing -> Optional.of(editing.base().key());
+            case Saving saving -> Optional.of(saving.base().key());
+            case Comparing comparing -> Optional.of(comparing.base().key());
+            case Resolving resolving -> Optional.of(resolving.base().key());
+        };
+    }
+
+    /** The draft's value, if there is a draft. */
+    default Optional<Bytes> typed() {
+        return switch (this) {
+            case Editing editing -> Optional.of(editing.draft());
+            case Saving saving -> Optional.of(saving.draft());
+            case Comparing comparing -> Optional.of(comparing.draft());
+            case Resolving resolving -> Optional.of(resolving.draft());
+            case Nothing _, Loading _, Gone _, Unreadable _, Viewing _ -> Optional.empty();
+        };
+    }
+
+    /** The node as it was read from the server, if any. */
+    default Optional<KeyNode> shown() {
+        return switch (this) {
+            case Viewing viewing -> Optional.of(viewing.node());
+            case Editing editing -> Optional.of(editing.base());
+            case Saving saving -> Optional.of(saving.base());
+            case Comparing comparing -> Optional.of(comparing.base());
+            case Resolving resolving -> Optional.of(resolving.base());
+            case Nothing _, Loading _, Gone _, Unreadable _ -> Optional.empty();
+        };
+    }
+
+    /** Returns the next state, or this instance if the input does not apply. */
+    default EditState next(Input input) {
+        return EditTransitions.next(this, input);
+    }
+}

@@ -1,0 +1,316 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.keys.editor.EditState.Comparing;
+import io.e3fx.app.keys.editor.EditState.Editing;
+import io.e3fx.app.keys.editor.EditState.Gone;
+import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.keys.editor.EditState.Loading;
+import io.e3fx.app.keys.editor.EditState.Note;
+import io.e3fx.app.keys.editor.EditState.Nothing;
+import io.e3fx.app.keys.editor.EditState.ViewNote;
+import io.e3fx.app.keys.editor.EditState.Resolving;
+import io.e3fx.app.keys.editor.EditState.Saving;
+import io.e3fx.app.keys.editor.EditState.Theirs;
+import io.e3fx.app.keys.editor.EditState.Unreadable;
+import io.e3fx.app.keys.editor.EditState.Viewing;
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.WriteOutcome;
+import java.util.Optional;
+
+/** The transitions of {@link EditState}. Stateless. */
+final class EditTransitions {
+
+    private static final Theirs SAME = new Theirs.Same();
+    private static final Theirs GONE = new Theirs.Removed(0, Theirs.Removal.UNKNOWN);
+    private static final Note NONE = new Note.None();
+
+    private EditTransitions() {}
+
+    static EditState next(EditState state, Input input) {
+        return switch (input) {
+            case Input.Selected selected ->
+                selected.key().<EditState>map(Loading::new).orElseGet(Nothing::new);
+            case Input.Read read -> read(state, read.node());
+            case Input.Reread(KeyNode node) ->
+                state instanceof Editing editing && isAbout(state, node.key())
+                        ? withTheirs(editing.base(), editing.draft(), node, editing.note())
+                        : read(state, node);
+            case Input.NotFound notFound -> isAbout(state, notFound.key()) ? notFound(state, notFound.key()) : state;
+            case Input.NotRead notRead -> isAbout(state, notRead.key()) ? notRead(state, notRead) : state;
+            case Input.Begin _ -> begin(state);
+            case Input.Hold hold -> hold(state, hold.reason());
+            case Input.Typed typed -> typed(state, typed.draft());
+            case Input.Save _ -> save(state);
+            case Input.SaveAnyway _ -> saveAnyway(state);
+            case Input.Recreate _ -> recreate(state);
+            case Input.Written written -> state instanceof Saving saving ? written(saving, written) : state;
+            case Input.ServerChanged changed -> serverChanged(state, changed.node());
+            case Input.ServerRemoved removed -> serverRemoved(state, removed);
+            case Input.Revert _ -> revert(state);
+            case Input.TakeTheirs _ -> revert(state);
+            case Input.KeepMine _ -> keepMine(state);
+            case Input.Merged merged -> merged(state, merged);
+        };
+    }
+
+    private static boolean isAbout(EditState state, Key key) {
+        return state.path().filter(key::equals).isPresent();
+    }
+
+    private static EditState read(EditState state, KeyNode node) {
+        if (!isAbout(state, node.key())) {
+            return state;
+        }
+        return switch (state) {
+            case Loading _, Gone _, Unreadable _, Viewing _ -> new Viewing(node);
+            // A lagging member may return a version older than the draft's base.
+            case Editing editing when node.modRevision() < editing.base().modRevision() -> state;
+            case Editing editing -> withTheirs(editing.base(), editing.draft(), node, editing.note());
+            case Comparing comparing -> compared(comparing, node);
+            case Resolving resolving -> resolved(resolving, node);
+            case Saving _, Nothing _ -> state;
+        };
+    }
+
+    /** Classifies a rejected save: the same value was already written, only the TTL changed, or there is a conflict. */
+    private static EditState compared(Comparing comparing, KeyNode node) {
+        if (isValue(node, comparing.draft())) {
+            return new Viewing(node, ViewNote.ALREADY_SO);
+        }
+        return withTheirs(comparing.base(), comparing.draft(), node, new Note.Conflict());
+    }
+
+    private static boolean isValue(KeyNode node, Bytes draft) {
+        return !node.isDirectory() && node.value().orElse(Bytes.EMPTY).equals(draft);
+    }
+
+    private static boolean hasSameValue(KeyNode base, KeyNode now) {
+        return base.isDirectory() == now.isDirectory() && base.value().equals(now.value());
+    }
+
+    /** Infers from the key's current value whether the save was applied. */
+    private static EditState resolved(Resolving resolving, KeyNode node) {
+        boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
+        if (isMine) {
+            return new Viewing(node, ViewNote.SAVED_AFTER_ALL);
+        }
+        return withTheirs(resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
+    }
+
+    /** Records a concurrent change. If only the revision or the TTL differs, rebases the draft instead. */
+    private static Editing withTheirs(KeyNode base, Bytes draft, KeyNode now, Note note) {
+        return hasSameValue(base, now)
+                ? new Editing(now, draft, SAME, afterRenewal(note))
+                : new Editing(base, draft, new Theirs.Changed(now), note);
+    }
+
+    private static Note afterRenewal(Note note) {
+        return note instanceof Note.Conflict ? new Note.Renewed() : note;
+    }
+
+    private static EditState notFound(EditState state, Key key) {
+        return switch (state) {
+            case Gone gone -> gone;
+            case Loading _, Unreadable _, Viewing _, Nothing _ -> new Gone(key, Theirs.Removal.UNKNOWN);
+            case Editing editing ->
+                new Editing(
+                        editing.base(),
+                        editing.draft(),
+                        editing.theirs() instanceof Theirs.Removed known ? known : GONE,
+                        editing.note());
+            case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), GONE, new Note.Conflict());
+            case Resolving resolving ->
+                new Editing(resolving.base(), resolving.draft(), GONE, new Note.Unknown(resolving.details()));
+            case Saving _ -> state;
+        };
+    }
+
+    private static EditState notRead(EditState state, Input.NotRead notRead) {
+        return switch (state) {
+            case Loading _, Gone _, Unreadable _ -> new Unreadable(notRead.key(), notRead.problem());
+            case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), SAME, new Note.Conflict());
+            case Resolving resolving ->
+                new Editing(resolving.base(), resolving.draft(), SAME, new Note.Unknown(resolving.details()));
+            case Viewing _
+            when notRead.problem() instanceof RejectedException -> new Unreadable(notRead.key(), notRead.problem());
+            case Nothing _, Viewing _, Editing _, Saving _ -> state;
+        };
+    }
+
+    private static EditState hold(EditState state, ViewNote reason) {
+        return switch (state) {
+            case Viewing viewing when !viewing.node().isDirectory() -> new Viewing(viewing.node(), reason);
+            case Editing editing when !editing.isChanged() -> new Viewing(editing.base(), reason);
+            default -> state;
+        };
+    }
+
+    private static EditState begin(EditState state) {
+        return state instanceof Viewing viewing && !viewing.node().isDirectory()
+                ? new Editing(viewing.node(), viewing.node().value().orElse(Bytes.EMPTY), SAME, NONE)
+                : state;
+    }
+
+    private static EditState typed(EditState state, Bytes draft) {
+        return state instanceof Editing editing
+                ? new Editing(editing.base(), draft, editing.theirs(), afterTyping(editing.note()))
+                : state;
+    }
+
+    /** Clears a warning, which applied to the previous text. The next save checks again. */
+    private static Note afterTyping(Note note) {
+        return note instanceof Note.Warned ? NONE : note;
+    }
+
+    private static EditState save(EditState state) {
+        if (state instanceof Editing editing
+                && editing.theirs() instanceof Theirs.Changed(KeyNode now)
+                && editing.isAlreadyThere()) {
+            return new Viewing(now, ViewNote.ALREADY_SO);
+        }
+        return state instanceof Editing editing && editing.isChanged() && !(editing.theirs() instanceof Theirs.Removed)
+                ? warned(editing).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
+                : state;
+    }
+
+    private static EditState recreate(EditState state) {
+        return state instanceof Editing editing && editing.theirs() instanceof Theirs.Removed
+                ? warned(editing).orElseGet(() -> created(editing))
+                : state;
+    }
+
+    private static EditState saveAnyway(EditState state) {
+        if (!(state instanceof Editing editing && editing.note() instanceof Note.Warned)) {
+            return state;
+        }
+        return editing.theirs() instanceof Theirs.Removed
+                ? created(editing)
+                : new Saving(editing.base(), editing.draft(), editing.theirs());
+    }
+
+    private static EditState created(Editing editing) {
+        return new Saving(editing.base(), editing.draft(), SAME);
+    }
+
+    /** Returns the state with a warning attached, if saving the draft needs one. */
+    private static Optional<EditState> warned(Editing editing) {
+        return ValueWarning.of(editing.base().value().orElse(Bytes.EMPTY), editing.draft())
+                .map(warning ->
+                        new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
+    }
+
+    private static EditState written(Saving saving, Input.Written written) {
+        return switch (written.outcome()) {
+            case WriteOutcome.Applied(var event) -> saved(saving, event.node());
+            case WriteOutcome.Conflict(var _, var current) ->
+                written.conflictText()
+                        .map(text -> notSaved(saving, new Note.GuardFailed(text)))
+                        .orElseGet(() -> conflict(saving, current));
+            case WriteOutcome.Rejected(var failure) -> notSaved(saving, new Note.Failed(failure));
+            case WriteOutcome.Unknown(var failure) -> new Resolving(saving.base(), saving.draft(), failure.details());
+        };
+    }
+
+    /** Compares with the entry that the save found, unless a read would add something: a lease's TTL, or a later change. */
+    private static EditState conflict(Saving saving, Optional<KeyNode> current) {
+        Comparing comparing = new Comparing(saving.base(), saving.draft());
+        boolean isIncomplete = current.filter(
+                        node -> node.lease() != 0 || node.value().isEmpty())
+                .isPresent();
+        boolean mayBeStale = saving.theirs() instanceof Theirs.Changed(KeyNode seen)
+                && seen.modRevision() > current.map(KeyNode::modRevision).orElse(0L);
+        if (isIncomplete || mayBeStale) {
+            return comparing;
+        }
+        Key key = saving.base().key();
+        return current.map(node -> compared(comparing, node.at(key))).orElseGet(() -> notFound(comparing, key));
+    }
+
+    private static EditState saved(Saving saving, KeyNode node) {
+        return saving.theirs() instanceof Theirs.Changed changed
+                        && changed.node().modRevision() > node.modRevision()
+                ? new Viewing(changed.node())
+                : new Viewing(node);
+    }
+
+    private static EditState notSaved(Saving saving, Note reason) {
+        return new Editing(saving.base(), saving.draft(), saving.theirs(), reason);
+    }
+
+    private static EditState serverChanged(EditState state, KeyNode node) {
+        if (!isAbout(state, node.key())) {
+            return state;
+        }
+        return switch (state) {
+            case Viewing viewing -> node.modRevision() > viewing.node().modRevision() ? new Viewing(node) : state;
+            case Gone _, Unreadable _ -> new Viewing(node);
+            case Editing editing
+            when isNewer(node, editing.base(), editing.theirs()) ->
+                withTheirs(editing.base(), editing.draft(), node, editing.note());
+            case Saving saving
+            when isNewer(node, saving.base(), saving.theirs()) ->
+                new Saving(saving.base(), saving.draft(), new Theirs.Changed(node));
+            case Nothing _, Loading _, Editing _, Saving _, Comparing _, Resolving _ -> state;
+        };
+    }
+
+    private static boolean isNewer(KeyNode node, KeyNode base, Theirs theirs) {
+        long known = theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
+        return node.modRevision() > known;
+    }
+
+    private static EditState serverRemoved(EditState state, Input.ServerRemoved removed) {
+        if (!isAbout(state, removed.key())) {
+            return state;
+        }
+        return switch (state) {
+            case Viewing viewing ->
+                removed.modRevision() > viewing.node().modRevision() ? new Gone(removed.key(), removed.how()) : state;
+            case Editing editing ->
+                new Editing(
+                        editing.base(),
+                        editing.draft(),
+                        new Theirs.Removed(removed.modRevision(), removed.how()),
+                        editing.note());
+            case Nothing _, Loading _, Gone _, Unreadable _, Saving _, Comparing _, Resolving _ -> state;
+        };
+    }
+
+    private static EditState revert(EditState state) {
+        if (!(state instanceof Editing editing)) {
+            return state;
+        }
+        return switch (editing.theirs()) {
+            case Theirs.Same _ -> new Viewing(editing.base());
+            case Theirs.Changed changed -> new Viewing(changed.node());
+            case Theirs.Removed removed -> new Gone(editing.base().key(), removed.how());
+        };
+    }
+
+    private static EditState keepMine(EditState state) {
+        return state instanceof Editing editing && editing.theirs() instanceof Theirs.Changed changed
+                ? new Editing(changed.node(), editing.draft(), SAME, NONE)
+                : state;
+    }
+
+    /** A change that arrived after the merge began remains a concurrent change. */
+    private static EditState merged(EditState state, Input.Merged merged) {
+        if (!(state instanceof Editing editing)) {
+            return state;
+        }
+        Theirs still = switch (editing.theirs()) {
+            case Theirs.Removed removed -> removed;
+            case Theirs.Changed changed -> newer(changed.node(), merged.theirs());
+            case Theirs.Same _ -> newer(editing.base(), merged.theirs());
+        };
+        return new Editing(merged.theirs(), merged.draft(), still, NONE);
+    }
+
+    private static Theirs newer(KeyNode known, KeyNode merged) {
+        return known.modRevision() > merged.modRevision() ? new Theirs.Changed(known) : SAME;
+    }
+}

@@ -1,0 +1,22 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+
+/** Actions that the editor delegates to the enclosing window. */
+public interface EditorActions {
+
+    void open(Key path);
+
+    /** Deletes the key or directory after confirmation. */
+    void delete(KeyNode node);
+
+    /** Whether the cluster has a history from which deleted keys can be restored. */
+    boolean hasHistory();
+
+    /** Restores this key and the keys below it after confirmation. */
+    void restore(Key path);
+
+    /** Copies the text to the clipboard and notifies the user. */
+    void copy(String text, String what);
+}

@@ -1,0 +1,252 @@
+package io.e3fx.app.keys.editor;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.editor.EditState.Note;
+import io.e3fx.app.keys.editor.EditState.Theirs;
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyNode;
+import java.util.Optional;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+
+/** The banner above the editor, which shows conflicts, warnings and errors with the actions that resolve them. */
+final class EditorBanner {
+
+    /** The maximum length of a quoted value, so that a message with two values fits on two lines. */
+    private static final int MAX_EXCERPT_CHARS = 30;
+
+    /** The number of characters scanned for the excerpt. More would matter only if they were mostly whitespace. */
+    private static final int MAX_SCANNED_CHARS = 300;
+
+    private final EditorViewModel model;
+    private final EditorPages pages;
+    private final OwnChanges own;
+    private final Texts texts;
+    private final Function<EtcdException, String> failureMessages;
+    private final Banner banner = new Banner();
+
+    EditorBanner(
+            EditorViewModel model,
+            EditorPages pages,
+            OwnChanges own,
+            Texts texts,
+            Function<EtcdException, String> failureMessages) {
+        this.model = model;
+        this.pages = pages;
+        this.own = own;
+        this.texts = texts;
+        this.failureMessages = failureMessages;
+    }
+
+    Node pane() {
+        return banner;
+    }
+
+    /** Shows the message for this state, or hides the banner if there is none. */
+    void show(EditState state, EditorPages.Page page) {
+        if (page instanceof EditorPages.Page.Merging merging) {
+            showMerging(state, merging);
+            return;
+        }
+        switch (state) {
+            case EditState.Editing editing -> showEditing(editing);
+            case EditState.Viewing viewing -> showViewNote(viewing);
+            case EditState.Nothing _,
+                    EditState.Loading _,
+                    EditState.Gone _,
+                    EditState.Unreadable _,
+                    EditState.Saving _,
+                    EditState.Comparing _,
+                    EditState.Resolving _ -> banner.hide();
+        }
+    }
+
+    private void showMerging(EditState state, EditorPages.Page.Merging merging) {
+        if (state instanceof EditState.Editing editing
+                && editing.theirs() instanceof Theirs.Changed(KeyNode now)
+                && now.modRevision() > merging.theirs().modRevision()) {
+            banner.display(
+                    Banner.Tone.WARNING,
+                    texts.get("banner.changedAgain.title", Texts.number(now.modRevision())),
+                    texts.get("banner.changedAgain.sentence"),
+                    small(texts.get("banner.mergeAnew"), pages::merge));
+        } else {
+            banner.hide();
+        }
+    }
+
+    private void showViewNote(EditState.Viewing viewing) {
+        String index = Texts.number(viewing.node().modRevision());
+        switch (viewing.noteText()) {
+            case NONE -> banner.hide();
+            case ALREADY_SO ->
+                banner.display(
+                        Banner.Tone.INFO,
+                        texts.get("banner.alreadySo.title"),
+                        texts.get("banner.alreadySo.sentence", index));
+            case SAVED_AFTER_ALL ->
+                banner.display(
+                        Banner.Tone.INFO,
+                        texts.get("banner.savedAfterAll.title"),
+                        texts.get("banner.savedAfterAll.sentence", index));
+            case TOO_MANY_DRAFTS ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.tooManyDrafts.title"),
+                        texts.get("banner.tooManyDrafts.sentence"));
+            case DRAFT_ELSEWHERE ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.draftElsewhere.title"),
+                        texts.get("banner.draftElsewhere.sentence"));
+        }
+    }
+
+    private void showEditing(EditState.Editing editing) {
+        if (editing.note() instanceof Note.Warned warned) {
+            showWarning(warned.warning());
+            return;
+        }
+        switch (editing.theirs()) {
+            case Theirs.Removed removed -> showRemoved(editing.base(), removed);
+            case Theirs.Changed changed
+            when editing.isAlreadyThere() ->
+                banner.display(
+                        Banner.Tone.INFO,
+                        texts.get("banner.alreadySo.title"),
+                        texts.get(
+                                "banner.alreadySo.typed",
+                                Texts.number(changed.node().modRevision())),
+                        small(texts.get("banner.done"), model::takeTheirs, Styles.ACCENT));
+            case Theirs.Changed changed -> showChanged(editing, changed.node());
+            case Theirs.Same _ -> showNote(editing.note());
+        }
+    }
+
+    private void showWarning(ValueWarning warning) {
+        Node saveAnyway = small(texts.get("banner.saveAnyway"), model::saveAnyway);
+        switch (warning) {
+            case ValueWarning.LostBytes(int count) ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.replaced.title"),
+                        texts.get("banner.replaced.sentence", count),
+                        saveAnyway);
+            case ValueWarning.Broken(Format format, FormatCheck.Invalid error) ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.broken.title", texts.get("format." + format)),
+                        texts.get(
+                                "banner.broken.sentence",
+                                String.valueOf(error.line()),
+                                String.valueOf(error.column()),
+                                error.message()),
+                        saveAnyway);
+        }
+    }
+
+    private void showRemoved(KeyNode base, Theirs.Removed removed) {
+        Optional<String> changeSource = own.changeSource(base.key(), removed.modRevision());
+        String causeText = switch (removed.how()) {
+            case UNKNOWN -> "banner.gone";
+            case DELETED -> "banner.removed";
+            case EXPIRED -> "banner.expired";
+        };
+        banner.display(
+                Banner.Tone.DANGER,
+                texts.get((changeSource.isPresent() ? "banner.ownRemoved" : causeText) + ".title"),
+                changeSource.map(words -> texts.get("banner.ownRemoved.sentence", words))
+                        .orElseGet(() -> texts.get("banner.removed.sentence")),
+                small(texts.get("banner.createAgain"), model::recreate, Styles.ACCENT),
+                small(texts.get("banner.discard"), model::revert));
+    }
+
+    private void showChanged(EditState.Editing editing, KeyNode now) {
+        boolean isConflict = editing.note() instanceof Note.Conflict;
+        String what = isConflict ? "banner.conflict" : "banner.changed";
+        Optional<String> changeSource = own.changeSource(now.key(), now.modRevision());
+        banner.display(
+                isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
+                texts.get(what + (changeSource.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
+                changeSource.map(words -> ownChangeMessage(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
+                small(texts.get("banner.showTheirs"), pages::showTheirChange),
+                mergeButton(editing, now),
+                small(texts.get("banner.keepMine"), model::keepMine),
+                small(texts.get(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs"), model::takeTheirs));
+    }
+
+    private String ownChangeMessage(EditState.Editing editing, KeyNode now, String changeSource) {
+        return texts.get("banner.own.sentence", brief(now), changeSource, brief(editing.base()));
+    }
+
+    /** Returns a one-line excerpt of the value for use in a message. */
+    private static String brief(KeyNode node) {
+        Bytes bytes = node.value().orElse(Bytes.EMPTY);
+        String value = ByteKind.summary(bytes).orElseGet(bytes::text);
+        String line = truncate(value, MAX_SCANNED_CHARS).strip().replaceAll("\\s+", " ");
+        String brief = truncate(line, MAX_EXCERPT_CHARS);
+        return brief.length() == line.length() && value.length() <= MAX_SCANNED_CHARS ? brief : brief + "\u2026";
+    }
+
+    private static String truncate(String text, int maxLength) {
+        int end = Math.min(text.length(), maxLength);
+        boolean isHalf = end > 0 && end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
+        return text.substring(0, isHalf ? end - 1 : end);
+    }
+
+    private void showNote(Note note) {
+        switch (note) {
+            case Note.None _, Note.Warned _ -> banner.hide();
+            case Note.Conflict _ ->
+                banner.display(
+                        Banner.Tone.DANGER,
+                        texts.get("banner.conflict.unread.title"),
+                        texts.get("banner.conflict.sentence"),
+                        small(texts.get("retry"), model::reload));
+            case Note.Renewed _ ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.renewed.title"),
+                        texts.get("banner.renewed.sentence"),
+                        small(texts.get("editor.save"), model::save, Styles.ACCENT));
+            case Note.Failed failed -> showFailure(failureMessages.apply(failed.problem()));
+            case Note.GuardFailed(var text) -> showFailure(text.in(texts));
+            case Note.Unknown _ ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.unknown.title"),
+                        texts.get("banner.unknown.sentence"),
+                        small(texts.get("banner.readAgain"), model::reload));
+        }
+    }
+
+    private void showFailure(String reason) {
+        banner.display(
+                Banner.Tone.DANGER, texts.get("banner.failed.title"), reason, small(texts.get("retry"), model::save));
+    }
+
+    private Node mergeButton(EditState.Editing editing, KeyNode theirs) {
+        Node button = small(texts.get("banner.merge"), pages::merge, Styles.ACCENT);
+        button.setId("merge");
+        Nodes.show(button, EditorPages.canMerge(editing.base(), editing.draft(), theirs));
+        return button;
+    }
+
+    private static Node small(String text, Runnable action, String... styleClasses) {
+        Button button = new Button(text);
+        button.setMnemonicParsing(false);
+        button.getStyleClass().add(Styles.SMALL);
+        button.getStyleClass().addAll(styleClasses);
+        button.setOnAction(_ -> action.run());
+        return button;
+    }
+}

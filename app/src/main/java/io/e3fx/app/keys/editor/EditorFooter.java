@@ -1,0 +1,55 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.format.ValueSize;
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyNode;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the value's size, its number of replacement characters, and whether it is a draft. */
+final class EditorFooter extends HBox {
+
+    private final Texts texts;
+    private final Label size = Nodes.label("", "footer-text");
+    private final Label replaced = Nodes.label("", "tag", "draft");
+    private final Label draft = Nodes.label("", "tag", "draft");
+
+    /** The value that was last measured; initially null. */
+    private @Nullable Bytes counted;
+
+    EditorFooter(Texts texts) {
+        this.texts = texts;
+        getStyleClass().add("pane-footer");
+        setAlignment(Pos.CENTER_LEFT);
+        getChildren().addAll(size, replaced, Nodes.spacer(), draft);
+    }
+
+    void show(EditState state, KeyNode node, Bytes value) {
+        if (!value.equals(counted)) {
+            count(value);
+        }
+        boolean isDraft = state instanceof EditState.Editing editing && editing.isChanged();
+        Nodes.show(draft, isDraft);
+        draft.setText(texts.get("editor.draft", Texts.number(node.modRevision())));
+    }
+
+    private void count(Bytes value) {
+        counted = value;
+        ValueSize now = ValueSize.of(value);
+        // Binary data has no line count; the lines of its decoded view are not part of the value.
+        long bytes = now.byteCount();
+        size.setText(
+                value.isText()
+                        ? texts.get("editor.size", bytes, now.lineCount())
+                        : texts.get("editor.size.binary", bytes));
+        Optional<ValueWarning.LostBytes> warning = ValueWarning.LostBytes.of(value);
+        Nodes.show(replaced, warning.isPresent());
+        warning.ifPresent(found -> replaced.setText(texts.get("editor.replaced", found.replacementCount())));
+    }
+}

@@ -1,0 +1,256 @@
+package io.e3fx.app.keys.editor;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.ui.diff.MergeView;
+import io.e3fx.app.keys.editor.EditState.Theirs;
+import io.e3fx.app.keys.editor.EditorPages.Page;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.value.Finder;
+import io.e3fx.app.ui.value.ValueContext;
+import io.e3fx.app.ui.value.ValuePane;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.util.Optional;
+import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+
+/**
+ * The editor for one key. It is read-only until the user starts a draft, which can be compared and merged with
+ * concurrent changes.
+ */
+public final class EditorView extends BorderPane implements AutoCloseable {
+
+    private final EditorViewModel model;
+    private final EditorPages pages;
+    private final EditorActions actions;
+    private final OwnChanges own;
+    private final Texts texts;
+    private final Function<EtcdException, String> failureMessages;
+    private final EditorHeader header;
+    private final EditorBanner banner;
+    private final EmptyState empty = new EmptyState();
+    private final ValuePane value;
+    private final ComparisonView comparison;
+    private final MergeView merge;
+    private final Finder comparisonFinder;
+    private final Finder mergeFinder;
+    private final EditorFooter footer;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    public EditorView(
+            EditorViewModel model,
+            EditorActions actions,
+            ValueContext values,
+            Function<EtcdException, String> failureMessages,
+            OwnChanges own) {
+        this.model = model;
+        this.actions = actions;
+        this.own = own;
+        this.texts = values.texts();
+        this.failureMessages = failureMessages;
+        pages = new EditorPages(model, values.background());
+        header = new EditorHeader(model, pages, actions, texts, this::edit);
+        banner = new EditorBanner(model, pages, own, texts, failureMessages);
+        footer = new EditorFooter(texts);
+        getStyleClass().add("editor");
+        value = new ValuePane(texts.get("editor.value.accessible"), values);
+        Button back = Nodes.button(Icon.EDIT, texts.get("compare.back"), this::back, Styles.SMALL);
+        back.setId("compare-back");
+        comparison = new ComparisonView(values.background(), texts, back);
+        merge = new MergeView(values.background(), texts, pages::useMerged, this::back);
+        comparisonFinder = new Finder(values, comparison.lines(), (_, _) -> {}, comparison::focus);
+        comparison.setFindBar(comparisonFinder.bar());
+        comparison.addEventHandler(KeyEvent.KEY_PRESSED, comparisonFinder::escape);
+        mergeFinder = new Finder(values, merge.result(), merge::find, merge::focusResult);
+        mergeFinder.setEditable(true);
+        merge.setFindBar(mergeFinder.bar());
+        merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
+        VBox top = new VBox();
+        Nodes.fill(top, header, banner.pane());
+        setTop(top);
+        setBottom(footer);
+        subscriptions.add(value.valueProperty().subscribe(this::typed));
+        subscriptions.add(value.brokenProperty().subscribe(model::holdSaving));
+        subscriptions.add(model.stateProperty().subscribe(_ -> show()));
+        subscriptions.add(pages.pageProperty().subscribe(_ -> show()));
+        subscriptions.add(own.known().subscribe(_ -> refreshAuthor()));
+    }
+
+    public ValuePane value() {
+        return value;
+    }
+
+    /** The value pane, if it is visible. */
+    public Optional<ValuePane> shownValue() {
+        return isDisplayed(value) ? Optional.of(value) : Optional.empty();
+    }
+
+    /** The finder of the visible page: the value, the diff or the merge result. */
+    public Optional<Finder> shownFinder() {
+        if (isDisplayed(comparison)) {
+            return Optional.of(comparisonFinder);
+        }
+        return isDisplayed(merge) ? Optional.of(mergeFinder) : shownValue().map(ValuePane::finder);
+    }
+
+    private boolean isDisplayed(Node node) {
+        return getScene() != null && node.equals(getCenter());
+    }
+
+    /** Focuses the visible page. */
+    public void focus() {
+        switch (pages.pageProperty().get()) {
+            case Page.Value _ -> value.focus();
+            case Page.DraftChange _, Page.TheirChange _ -> comparison.focus();
+            case Page.Merging _ -> merge.focus();
+        }
+    }
+
+    /** Disables or enables the Edit and Delete buttons. */
+    public void setReadOnly(boolean isReadOnly) {
+        header.setReadOnly(isReadOnly);
+    }
+
+    /** Switches between the draft's diff and the value. */
+    public void toggleComparison() {
+        if (model.stateProperty().get() instanceof EditState.Editing editing && editing.isChanged()) {
+            pages.toggleDraftChange();
+            focus();
+        }
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        pages.close();
+        value.close();
+        comparisonFinder.close();
+        mergeFinder.close();
+        comparison.close();
+        merge.close();
+    }
+
+    private void edit() {
+        model.edit();
+        value.focus();
+    }
+
+    private void back() {
+        pages.showValue();
+        value.focus();
+    }
+
+    private void typed(Bytes text) {
+        if (model.stateProperty().get() instanceof EditState.Editing editing
+                && !editing.draft().equals(text)) {
+            model.type(text);
+        }
+    }
+
+    /**
+     * Updates the view, because a change may be identified as this app's own only after its watch event has arrived.
+     */
+    private void refreshAuthor() {
+        if (model.stateProperty().get() instanceof EditState.Editing editing
+                && !(editing.theirs() instanceof Theirs.Same)) {
+            show();
+        }
+    }
+
+    private void show() {
+        EditState state = model.stateProperty().get();
+        Page page = pages.pageProperty().get();
+        header.show(state, page);
+        banner.show(state, page);
+        state.shown().ifPresentOrElse(node -> show(state, node, page), () -> showEmpty(state));
+        value.setEditable(state instanceof EditState.Editing);
+    }
+
+    private void show(EditState state, KeyNode base, Page page) {
+        Bytes text = state.typed().orElse(base.value().orElse(Bytes.EMPTY));
+        value.show(base.key(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
+        footer.show(state, base, text);
+        Nodes.show(footer, page instanceof Page.Value);
+        setCenter(
+                switch (page) {
+                    case Page.Value _ -> value;
+                    case Page.DraftChange _ -> compared(base, text);
+                    case Page.TheirChange _ -> comparedWithTheirs(state, base, text);
+                    case Page.Merging merging -> merged(merging);
+                });
+    }
+
+    private Node compared(KeyNode base, Bytes text) {
+        comparison.show(
+                texts.get("compare.draft", Texts.number(base.modRevision())),
+                base.value().orElse(Bytes.EMPTY),
+                text);
+        return comparison;
+    }
+
+    private Node comparedWithTheirs(EditState state, KeyNode base, Bytes text) {
+        if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
+            comparison.show(
+                    texts.get(
+                            own.changeSource(theirs.key(), theirs.modRevision()).isPresent() ? "compare.own" : "compare.theirs",
+                            Texts.number(theirs.modRevision())),
+                    text,
+                    theirs.value().orElse(Bytes.EMPTY));
+            return comparison;
+        }
+        return compared(base, text);
+    }
+
+    private Node merged(Page.Merging merging) {
+        merge.show(merging.merge());
+        return merge;
+    }
+
+    private Node[] restoreButtons(Key key) {
+        if (!actions.hasHistory()) {
+            return new Node[0];
+        }
+        Button button = Nodes.button(
+                Icon.HISTORY, texts.get("editor.gone.bringBack"), () -> actions.restore(key), Styles.ACCENT);
+        button.setId("bring-back");
+        return new Node[] {button};
+    }
+
+    private void showEmpty(EditState state) {
+        Nodes.show(footer, false);
+        switch (state) {
+            case EditState.Gone gone ->
+                empty.display(
+                        Icon.DELETE,
+                        texts.get("editor.gone.title." + gone.how()),
+                        texts.get("editor.gone." + gone.how(), gone.key()),
+                        restoreButtons(gone.key()));
+            case EditState.Unreadable unreadable ->
+                empty.display(
+                        Icon.WARNING,
+                        texts.get("editor.unreadable.title"),
+                        failureMessages.apply(unreadable.problem()),
+                        Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
+            case EditState.Loading _ -> empty.display(Icon.STARTING, texts.get("editor.loading"), "");
+            default -> empty.display(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
+        }
+        setCenter(empty);
+    }
+
+    /** Whether the changes of the draft are shown instead of the value. */
+    public ObservableValue<Boolean> comparingProperty() {
+        return pages.pageProperty().map(page -> page instanceof Page.DraftChange);
+    }
+}

@@ -1,0 +1,433 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.drafts.DraftLimits;
+import io.e3fx.app.keys.drafts.UnfinishedMerge;
+import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/**
+ * Reads the selected key and saves it by compare-and-swap on the mod revision that was read. Retains the state of open
+ * keys and drafts while another key is selected. Confined to the FX thread.
+ */
+public final class EditorViewModel {
+
+    private static final Duration MIN_TTL = Duration.ofSeconds(1);
+
+    private final KeyAccess access;
+    private final Background background;
+    private final InstantSource clock;
+    private final Function<Key, Optional<KeyNode>> knownDirectory;
+    private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
+    private final Map<Key, EditState> retained = new HashMap<>();
+
+    /** Contains only keys that have a draft. */
+    private final Map<Key, UnfinishedMerge> merges = new HashMap<>();
+
+    private final ReadOnlyObjectWrapper<Map<Key, Draft>> drafts = new ReadOnlyObjectWrapper<>(Map.of());
+    private final ReadOnlyObjectWrapper<Set<Key>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
+
+    /**
+     * Keys whose draft came from disk or from another page, until they are saved. The cluster may have been restored from a
+     * snapshot meanwhile, and then the draft's index can belong to another value.
+     */
+    private final Set<Key> restoredKeys = new HashSet<>();
+
+    private Set<Key> open = Set.of();
+    private KeyAccess source;
+    private boolean isHeld;
+    private Predicate<Key> elsewhere = _ -> false;
+
+    /** Creates an editor with no selection that also reads directories from the server. */
+    EditorViewModel(KeyAccess access, Background background, InstantSource clock) {
+        this(access, background, clock, _ -> Optional.empty());
+    }
+
+    /**
+     * Creates an editor with no selection.
+     *
+     * @param knownDirectory looks up an already loaded directory, without a request
+     */
+    public EditorViewModel(
+            KeyAccess access,
+            Background background,
+            InstantSource clock,
+            Function<Key, Optional<KeyNode>> knownDirectory) {
+        this.access = access;
+        this.source = access;
+        this.background = background;
+        this.clock = clock;
+        this.knownDirectory = knownDirectory;
+        state.subscribe(_ -> publishDrafts());
+    }
+
+    ReadOnlyObjectProperty<Map<Key, Draft>> draftsProperty() {
+        return drafts.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<Set<Key>> draftKeysProperty() {
+        return draftKeys.getReadOnlyProperty();
+    }
+
+    /** Blocks editing of keys that have a draft on another page. */
+    void yieldTo(Predicate<Key> isElsewhere) {
+        elsewhere = isElsewhere;
+    }
+
+    /** Restores earlier drafts. A draft that this editor already has is newer and takes precedence. */
+    void restore(Collection<Draft> before) {
+        for (Draft draft : before) {
+            Key key = draft.key();
+            restoredKeys.add(key);
+            EditState restored = new EditState.Editing(
+                    draft.base(), draft.text(), new EditState.Theirs.Same(), new EditState.Note.None());
+            if (isShown(key)) {
+                if (state.get().typed().isEmpty()) {
+                    draft.merge().ifPresent(merge -> merges.put(key, merge));
+                    state.set(restored);
+                    read(key);
+                }
+            } else if (retainedDraft(key).isEmpty()) {
+                draft.merge().ifPresent(merge -> merges.put(key, merge));
+                retained.put(key, restored);
+            }
+        }
+        publishDrafts();
+    }
+
+    private Optional<Bytes> retainedDraft(Key key) {
+        return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
+    }
+
+    private boolean isShown(Key key) {
+        return state.get().path().filter(key::equals).isPresent();
+    }
+
+    private void publishDrafts() {
+        Map<Key, Draft> now = new HashMap<>();
+        retained.values().forEach(retainedState -> note(now, retainedState));
+        if (isDraft(state.get())) {
+            note(now, state.get());
+        }
+        merges.keySet().retainAll(now.keySet());
+        drafts.set(Map.copyOf(now));
+        if (!now.keySet().equals(draftKeys.get())) {
+            draftKeys.set(Set.copyOf(now.keySet()));
+        }
+    }
+
+    private void note(Map<Key, Draft> noted, EditState state) {
+        state.typed()
+                .flatMap(text ->
+                        state.shown().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
+                .ifPresent(draft -> noted.put(draft.key(), draft));
+    }
+
+    /** The key's unfinished merge, if any. */
+    Optional<UnfinishedMerge> merge(Key key) {
+        return Optional.ofNullable(merges.get(key));
+    }
+
+    /** Stores the merge's progress with the key's draft, or clears it if {@code merge} is empty. */
+    void storeMerge(Key key, Optional<UnfinishedMerge> merge) {
+        if (!merge.equals(merge(key))) {
+            merges.remove(key);
+            merge.ifPresent(stored -> merges.put(key, stored));
+            publishDrafts();
+        }
+    }
+
+    public ReadOnlyObjectProperty<EditState> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    public Set<Key> draftKeys() {
+        return draftKeys.get();
+    }
+
+    /** Shows another key. The previous key's draft is retained until that key is selected again. */
+    public void select(Optional<Key> key) {
+        if (key.equals(state.get().path())) {
+            return;
+        }
+        EditState left = state.get();
+        left.path().ifPresent(path -> stateToRetain(path, left).ifPresent(stored -> retained.put(path, stored)));
+        Optional<EditState> back = key.map(retained::remove);
+        state.set(back.orElseGet(() -> left.next(new Input.Selected(key))));
+        key.ifPresent(this::read);
+    }
+
+    /** Sets the open keys. Their values are cached and shown immediately when they are selected again. */
+    public void keepOpen(Collection<Key> paths) {
+        open = Set.copyOf(paths);
+        retained.entrySet()
+                .removeIf(entry -> stateToRetain(entry.getKey(), entry.getValue()).isEmpty());
+    }
+
+    /**
+     * Returns the state to retain while another key is shown: always a draft, but a plain value only if its key is
+     * open.
+     */
+    private Optional<EditState> stateToRetain(Key key, EditState left) {
+        if (isDraft(left)) {
+            return Optional.of(left);
+        }
+        return left.shown().filter(_ -> open.contains(key)).map(EditState.Viewing::new);
+    }
+
+    private static boolean isDraft(EditState state) {
+        return state.typed().isPresent() && !(state instanceof EditState.Editing editing && !editing.isChanged());
+    }
+
+    /** Switches the source of displayed values. Drafts are still compared with, and saved to, the cluster. */
+    public void readFrom(KeyAccess keys) {
+        source = keys;
+        retained.values().removeIf(retainedState -> !isDraft(retainedState));
+        if (state.get().typed().isEmpty()) {
+            state.set(EditState.initial().next(new Input.Selected(state.get().path())));
+        }
+        reload();
+    }
+
+    public void reload() {
+        state.get().path().ifPresent(this::read);
+    }
+
+    /** Begins to edit the key that is shown, unless its draft is elsewhere or there are too many drafts. */
+    public void edit() {
+        if (isElsewhere()) {
+            handleShown(new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE));
+        } else if (DraftLimits.DEFAULTS.hasCapacity(drafts.get().values())) {
+            handleShown(new Input.Begin());
+        } else {
+            handleShown(new Input.Hold(EditState.ViewNote.TOO_MANY_DRAFTS));
+        }
+    }
+
+    /** Updates the draft. The first edit is rejected if another page has started a draft of the key in the meantime. */
+    public void type(Bytes draft) {
+        boolean hasShownDraft = draftKeys().stream().anyMatch(this::isShown);
+        handleShown(
+                isElsewhere() && !hasShownDraft ? new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE) : new Input.Typed(draft));
+    }
+
+    private boolean isElsewhere() {
+        return state.get().path().filter(elsewhere).isPresent();
+    }
+
+    public void revert() {
+        handleShown(new Input.Revert());
+    }
+
+    /** Discards the draft in favour of the server's value. */
+    public void takeTheirs() {
+        handleShown(new Input.TakeTheirs());
+    }
+
+    /** Keeps the draft; the next save overwrites the server's current value. */
+    public void keepMine() {
+        handleShown(new Input.KeepMine());
+    }
+
+    /** Makes the merged value the draft; the next save overwrites {@code theirs}. */
+    public void useMerged(Bytes draft, KeyNode theirs) {
+        handleShown(new Input.Merged(draft, theirs));
+    }
+
+    /** Blocks saving while the typed text cannot be converted to a value. */
+    void holdSaving(boolean isHeldNow) {
+        isHeld = isHeldNow;
+    }
+
+    /** Saves the draft if the key has not changed since it was read. */
+    public void save() {
+        write(new Input.Save());
+    }
+
+    /** Saves the draft despite a warning. */
+    public void saveAnyway() {
+        write(new Input.SaveAnyway());
+    }
+
+    /** Recreates a removed key from the draft. */
+    public void recreate() {
+        write(new Input.Recreate());
+    }
+
+    /** Applies the input and sends the resulting save, unless one is already in flight. */
+    private void write(Input input) {
+        if (isHeld || !(state.get() instanceof EditState.Editing editing)) {
+            return;
+        }
+        handleShown(input);
+        if (!(state.get() instanceof EditState.Saving saving)) {
+            return;
+        }
+        KeyNode base = saving.base();
+        Key key = base.key();
+        Bytes draft = saving.draft();
+        if (editing.theirs() instanceof EditState.Theirs.Removed) {
+            background.run(
+                    () -> written(Guard.ABSENT, access.restore(key, draft, base.lease())),
+                    written -> saved(key, written));
+        } else {
+            Ttl ttl = remaining(base);
+            boolean isRestored = restoredKeys.contains(key);
+            var _ = background.request(
+                    () -> (isRestored ? mismatch(base) : Optional.<WriteOutcome>empty())
+                            .map(Input.Written::new)
+                            .orElseGet(() -> written(Guard.PRESENT, access.save(key, draft, ttl, base.modRevision()))),
+                    written -> saved(key, written),
+                    failure -> saved(key, new Input.Written(new WriteOutcome.Rejected(failure))));
+        }
+    }
+
+    private Input.Written written(Guard guard, WriteOutcome outcome) {
+        return new Input.Written(outcome, ConflictText.of(access, guard, outcome));
+    }
+
+    /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
+    private Optional<WriteOutcome> mismatch(KeyNode base) throws EtcdException, InterruptedException {
+        Optional<KeyNode> current = access.read(base.key()).node();
+        boolean isSame = current.filter(now ->
+                        now.modRevision() == base.modRevision() && now.value().equals(base.value()))
+                .isPresent();
+        return isSame ? Optional.empty() : Optional.of(new WriteOutcome.Conflict(base.key(), current));
+    }
+
+    /** Applies watch updates. */
+    public void accept(List<WatchUpdate> updates) {
+        for (WatchUpdate update : updates) {
+            switch (update) {
+                case WatchUpdate.Changed changed -> accept(changed.event());
+                case WatchUpdate.Reload _ -> reload();
+                case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
+            }
+        }
+    }
+
+    private void accept(Event event) {
+        KeyNode node = event.node();
+        Set<Key> watched = new HashSet<>(retained.keySet());
+        state.get().path().ifPresent(watched::add);
+        for (Key key : watched) {
+            if (!concerns(event, key)) {
+                continue;
+            }
+            Removal how = event.action() == Action.EXPIRE ? Removal.EXPIRED : Removal.DELETED;
+            handle(
+                    key,
+                    event.action().isRemoval()
+                            ? new Input.ServerRemoved(key, node.modRevision(), how)
+                            : new Input.ServerChanged(node.at(key)));
+        }
+    }
+
+    /**
+     * Whether the event affects the key. A draft is unaffected when a v3 directory of the same name appears or
+     * disappears; such an event has no previous node.
+     */
+    private boolean concerns(Event event, Key key) {
+        Key changed = event.node().key();
+        boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
+        if (!event.node().isDirectory()) {
+            return key.equals(changed) || isDraftOfName;
+        }
+        if (isDraftOfName && event.prevNode().isEmpty()) {
+            return false;
+        }
+        return event.action().isRemoval() ? key.isAtOrBelow(changed) : key.equals(changed);
+    }
+
+    /**
+     * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
+     */
+    private void read(Key key) {
+        Optional<KeyNode> known = knownDirectory.apply(key);
+        boolean hasDraft = draftKeys().contains(key);
+        if (known.isPresent() && !hasDraft) {
+            handle(key, new Input.Read(known.get()));
+            return;
+        }
+        KeyAccess from = source;
+        Consumer<Input> done = input -> {
+            if (hasDraft || from.equals(source)) {
+                handle(key, input);
+            }
+        };
+        var _ = background.request(
+                () -> hasDraft ? access.read(key.own()) : from.read(key),
+                lookup -> done.accept(
+                        lookup.node().map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
+                failure -> done.accept(new Input.NotRead(key, failure)));
+    }
+
+    private Input found(KeyNode node) {
+        return restoredKeys.contains(node.key()) ? new Input.Reread(node) : new Input.Read(node);
+    }
+
+    private void saved(Key key, Input.Written written) {
+        if (written.outcome() instanceof WriteOutcome.Applied) {
+            restoredKeys.remove(key);
+        }
+        handle(key, written);
+        EditState next = isShown(key) ? state.get() : retained.get(key);
+        if (next instanceof EditState.Comparing || next instanceof EditState.Resolving) {
+            read(key);
+        }
+    }
+
+    /** An edit of the value leaves the TTL or the lease as it is. */
+    private Ttl remaining(KeyNode base) {
+        return new Ttl.Unchanged(base.expiration()
+                .map(expiration -> Duration.between(clock.instant(), expiration))
+                .flatMap(left -> Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left)
+                        .time()));
+    }
+
+    /** Applies the input to the key's displayed or retained state. Does nothing if the key has neither. */
+    private void handle(Key key, Input input) {
+        if (isShown(key)) {
+            handleShown(input);
+        } else if (retained.containsKey(key)) {
+            retained.computeIfPresent(
+                    key, (_, retainedState) -> stateToRetain(key, retainedState.next(input)).orElse(null));
+            publishDrafts();
+        }
+    }
+
+    private void handleShown(Input input) {
+        state.set(state.get().next(input));
+        if (state.get() instanceof EditState.Viewing(KeyNode node, var _) && !node.isDirectory()) {
+            // The draft is finished, and its key may have become a directory in the meantime.
+            knownDirectory.apply(node.key()).map(EditState.Viewing::new).ifPresent(state::set);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.lease.Lease;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import javafx.scene.control.Hyperlink;
+
+/**
+ * Shows the lease that a key is attached to. Watches do not report renewals, so the lease is polled while it is shown.
+ * Confined to the FX thread.
+ */
+final class LeaseRow extends PropertyLine {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(500);
+
+    private final ClusterLeases leases;
+    private final Latest reading;
+    private final InstantSource clock;
+    private final Consumer<? super Lease> read;
+    private final Hyperlink link;
+    private Optional<KeyNode> key = Optional.empty();
+    private Optional<Lease> lease = Optional.empty();
+    private Instant next = Instant.MAX;
+    private Instant earliest = Instant.MIN;
+
+    /**
+     * Creates a hidden row.
+     *
+     * @param open shows the lease with the given ID
+     * @param read receives the lease after each poll
+     */
+    LeaseRow(
+            ClusterLeases leases,
+            Background background,
+            Texts texts,
+            InstantSource clock,
+            LongConsumer open,
+            Consumer<? super Lease> read) {
+        Hyperlink name = new Hyperlink();
+        super(texts.get("details.lease"), name);
+        this.link = name;
+        this.leases = leases;
+        this.reading = new Latest(background);
+        this.clock = clock;
+        this.read = read;
+        link.setId("lease");
+        link.setOnAction(_ -> lease.map(Lease::id).ifPresent(open::accept));
+        Nodes.show(this, false);
+    }
+
+    /** Shows the lease of this key, or hides the row if there is no key. */
+    void show(Optional<KeyNode> newKey) {
+        boolean isSameKey = newKey.map(KeyNode::key).equals(key.map(KeyNode::key));
+        boolean isSameLease = newKey.map(KeyNode::lease).equals(key.map(KeyNode::lease));
+        key = newKey;
+        if (!isSameKey || !isSameLease) {
+            reading.cancel();
+            found(Optional.empty());
+            // A key that gets a new lease with every put must not cost a request per put.
+            next = isSameKey ? earliest : Instant.MIN;
+        }
+    }
+
+    /** Polls the lease if a poll is due. */
+    void tick() {
+        if (getScene() != null && key.isPresent() && !clock.instant().isBefore(next)) {
+            Key requested = key.get().key();
+            earliest = clock.instant().plus(MIN_INTERVAL);
+            next = Instant.MAX;
+            reading.run(() -> leases.ofKey(requested), response -> {
+                next = clock.instant().plus(response.map(this::interval).orElse(INTERVAL));
+                found(response);
+                response.ifPresent(read);
+            });
+        }
+    }
+
+    /** Polls a short lease more often, so that it does not appear to expire while it is being renewed. */
+    private Duration interval(Lease response) {
+        Duration half = Duration.between(clock.instant(), response.expiration()).dividedBy(2);
+        return half.compareTo(INTERVAL) > 0
+                ? INTERVAL
+                : half.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : half;
+    }
+
+    private void found(Optional<Lease> newLease) {
+        lease = newLease;
+        link.setText(lease.map(Lease::name).orElse(""));
+        Nodes.show(this, lease.isPresent());
+    }
+}

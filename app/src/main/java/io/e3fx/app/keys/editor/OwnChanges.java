@@ -1,0 +1,20 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.client.Key;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+
+/** Identifies the key changes that were made in this app. Confined to the FX thread. */
+public interface OwnChanges {
+
+    /**
+     * Describes how this app made a change, as a phrase that completes "You have set it…". Absent if the change is not
+     * yet known to be this app's: the watch event may arrive before the write's response.
+     *
+     * @param key the key, which may have been removed along with a parent directory
+     */
+    Optional<String> changeSource(Key key, long modRevision);
+
+    /** Changes whenever another change is recorded. */
+    ObservableValue<?> known();
+}

@@ -1,0 +1,19 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.ui.Nodes;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.layout.HBox;
+
+/** A property's name and value. If space is short the name wraps, because a truncated number is useless. */
+class PropertyLine extends HBox {
+
+    PropertyLine(String name, Labeled value) {
+        Label heading = Nodes.paragraph(name, "property-name");
+        value.setMinWidth(USE_PREF_SIZE);
+        getChildren().addAll(heading, Nodes.spacer(), value);
+        setAlignment(Pos.BASELINE_LEFT);
+        getStyleClass().add("property");
+    }
+}

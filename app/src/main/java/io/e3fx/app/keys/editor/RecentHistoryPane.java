@@ -1,0 +1,112 @@
+package io.e3fx.app.keys.editor;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.session.history.RecentVersions;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Duration;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
+
+/** The newest versions of the selected key. Reads only while it is on screen. Confined to the FX thread. */
+public final class RecentHistoryPane extends VBox implements AutoCloseable {
+
+    /** Avoids a request for each key that the user passes with the arrow keys. */
+    private static final Duration QUIET_AFTER_SELECTION = Duration.ofMillis(400);
+
+    /** Avoids a request for each write to a frequently updated key. */
+    private static final Duration QUIET_AFTER_WRITE = Duration.ofSeconds(2);
+
+    private static final int MAX_PREVIEW_CHARS = 200;
+
+    private final PastRevisions revisions;
+    private final Latest reading;
+    private final Texts texts;
+    private final VBox rows = new VBox();
+    private final Label note = Nodes.paragraph("", "remark");
+    private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
+    private final Subscription following;
+    private Optional<RecentVersions> shown = Optional.empty();
+
+    /**
+     * Creates an empty pane.
+     *
+     * @param showAll opens the whole history of the selected key
+     */
+    public RecentHistoryPane(PastRevisions revisions, Background background, Texts texts, Runnable showAll) {
+        this.revisions = revisions;
+        this.reading = new Latest(background);
+        this.texts = texts;
+        getStyleClass().add("recent-history");
+        rows.setId("recent-versions");
+        Button all = Nodes.button(Icon.HISTORY, texts.get("details.history.all"), showAll, Styles.SMALL);
+        all.setId("full-history");
+        getChildren()
+                .addAll(Nodes.label(texts.get("details.history"), "section-title", "later-section"), rows, note, all);
+        following = isOnScreen.subscribe((_, _) -> read(QUIET_AFTER_SELECTION));
+    }
+
+    void show(KeyNode node) {
+        boolean isSameKey = shown.filter(now -> now.versions().getFirst().key().equals(node.key()))
+                .isPresent();
+        RecentVersions next = shown.map(now -> now.then(node)).orElseGet(() -> RecentVersions.of(node));
+        if (!shown.equals(Optional.of(next))) {
+            show(next);
+            read(isSameKey ? QUIET_AFTER_WRITE : QUIET_AFTER_SELECTION);
+        }
+    }
+
+    @Override
+    public void close() {
+        following.unsubscribe();
+        reading.cancel();
+    }
+
+    private void read(Duration quiet) {
+        reading.cancel();
+        shown.filter(known -> known.end() == RecentVersions.End.PENDING && isOnScreen.getValue())
+                .ifPresent(known -> reading.run(quiet, () -> known.complete(revisions), this::show));
+    }
+
+    private void show(RecentVersions recent) {
+        shown = Optional.of(recent);
+        rows.getChildren().setAll(recent.versions().stream().map(this::row).toList());
+        note.setText(
+                switch (recent.end()) {
+                    case CREATED, LIMIT, PENDING -> "";
+                    case COMPACTED -> texts.get("details.history.compacted");
+                    case FAILED -> texts.get("details.history.failed");
+                });
+        Nodes.show(note, !note.getText().isEmpty());
+    }
+
+    private Node row(KeyNode version) {
+        Label name = Nodes.paragraph(
+                texts.get("details.history.version", version.version(), version.modRevision()), "property-name");
+        Label value = Nodes.label(preview(version.value().orElse(Bytes.EMPTY)), "command-text", "value-preview");
+        VBox row = new VBox(name, value);
+        row.getStyleClass().add("recent-version");
+        return row;
+    }
+
+    private String preview(Bytes value) {
+        Optional<String> summary = ByteKind.summary(value);
+        if (summary.isPresent() || value.size() == 0 || !value.isText()) {
+            return summary.map(kind -> kind + ", ").orElse("") + texts.get("details.bytes", Texts.number(value.size()));
+        }
+        String text = value.text();
+        return text.substring(0, Math.min(text.length(), MAX_PREVIEW_CHARS)).replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,267 @@
+package io.e3fx.app.keys.editor;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.editor.TtlViewModel.Notice;
+import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.Ticker;
+import io.e3fx.app.ui.TtlText;
+import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.text.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** Counts down the TTL of a key or directory, with controls to change it. */
+public final class TtlPane extends VBox implements AutoCloseable {
+
+    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss");
+    private static final DateTimeFormatter LATER = DateTimeFormatter.ofPattern("d MMM HH:mm");
+    private static final Duration TICK = Duration.ofMillis(500);
+    private static final List<Duration> STEPS =
+            List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1));
+
+    private final TtlViewModel model;
+    private final Texts texts;
+    private final FailureMessages failureMessages;
+    private final InstantSource clock;
+    private final Label timeLeft = Nodes.label("", "property-value");
+    private final Label expires = Nodes.label("", "property-value");
+    private final ProgressBar timeBar = new ProgressBar();
+    private final HBox expiresRow;
+    private final TextField typed = new TextField();
+    private final CheckBox quiet = new CheckBox();
+    private final FlowPane steps = new FlowPane();
+    private final Button set;
+    private final Button remove;
+    private final Label problem = Nodes.paragraph("", "field-problem");
+    private final Subscriptions subscriptions = new Subscriptions();
+    private Optional<KeyNode> shown = Optional.empty();
+    private Optional<LeaseRow> leaseRow = Optional.empty();
+    private Optional<Instant> end = Optional.empty();
+    private Duration totalTtl = Duration.ZERO;
+    private boolean isStored;
+
+    public TtlPane(TtlViewModel model, Texts texts, FailureMessages failureMessages, InstantSource clock, Scheduler scheduler) {
+        this.model = model;
+        this.texts = texts;
+        this.failureMessages = failureMessages;
+        this.clock = clock;
+        getStyleClass().add("ttl-pane");
+        timeLeft.setId("ttl");
+        expires.setId("expires");
+        timeBar.setMaxWidth(Double.MAX_VALUE);
+        timeBar.getStyleClass().add("small");
+        expiresRow = new PropertyLine(texts.get("details.expires"), expires);
+        for (Duration step : STEPS) {
+            Button button = new Button(texts.get("ttl.more", Durations.text(step)));
+            button.setId("ttl-more-" + step.toSeconds());
+            button.getStyleClass().add(Styles.SMALL);
+            button.setTooltip(new Tooltip(texts.get("ttl.more.tooltip", Durations.text(step))));
+            button.setOnAction(_ -> model.extend(step, notice()));
+            steps.getChildren().add(button);
+        }
+        steps.getStyleClass().add("ttl-steps");
+        set = new Button(texts.get("ttl.set"));
+        set.setId("ttl-set");
+        set.getStyleClass().add(Styles.SMALL);
+        set.setOnAction(_ -> setTyped());
+        remove = Nodes.button(Icon.CLOSE, texts.get("ttl.remove"), model::remove, Styles.SMALL);
+        remove.setId("ttl-remove");
+        typed.setId("ttl-typed");
+        typed.setPromptText(texts.get("ttl.prompt"));
+        typed.setAccessibleText(texts.get("ttl.typed.accessible"));
+        typed.setPrefColumnCount(8);
+        typed.setOnKeyPressed(press -> {
+            if (press.getCode() == KeyCode.ENTER) {
+                setTyped();
+                press.consume();
+            }
+        });
+        HBox.setHgrow(typed, Priority.ALWAYS);
+        set.setMinWidth(USE_PREF_SIZE);
+        HBox typing = new HBox(typed, set);
+        typing.getStyleClass().add("ttl-steps");
+        quiet.setText(texts.get("ttl.quiet"));
+        quiet.setId("ttl-quiet");
+        quiet.setWrapText(true);
+        quiet.setTooltip(new Tooltip(texts.get("ttl.quiet.tooltip")));
+        problem.setId("ttl-problem");
+        getChildren()
+                .addAll(
+                        new PropertyLine(texts.get("details.ttl"), timeLeft),
+                        timeBar,
+                        expiresRow,
+                        typing,
+                        steps,
+                        remove,
+                        quiet,
+                        problem);
+        Ticker ticking = new Ticker(scheduler, TICK, this::tick);
+        ticking.play();
+        subscriptions.add(ticking::stop);
+        subscriptions.add(model.outcomeProperty().subscribe(this::showOutcome));
+    }
+
+    /**
+     * Shows and polls the key's lease, for APIs that have leases. With those, a TTL change preserves the value on the
+     * server and always notifies watchers.
+     *
+     * @param open shows the lease with the given ID
+     */
+    public void showLeases(ClusterLeases leases, Background background, LongConsumer open) {
+        LeaseRow row = new LeaseRow(leases, background, texts, clock, open, this::renewed);
+        leaseRow = Optional.of(row);
+        getChildren().add(getChildren().indexOf(expiresRow) + 1, row);
+        quiet.setSelected(true);
+        Nodes.show(quiet, false);
+        typed.setTooltip(new Tooltip(texts.get("ttl.lease.tooltip")));
+    }
+
+    /** Shows only the lease and the TTL that a snapshot has stored, which does not count down. */
+    public void showStoredTtl() {
+        isStored = true;
+        getChildren().removeIf(part -> !(part instanceof PropertyLine) || part.equals(expiresRow));
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    /** Disables the controls that change the TTL. */
+    void setDenied(boolean isDenied) {
+        typed.setDisable(isDenied);
+        showOutcome(model.outcomeProperty().get());
+    }
+
+    void show(KeyNode node) {
+        boolean isOther =
+                shown.filter(before -> before.key().equals(node.key())).isEmpty();
+        boolean isNewTime = !model.keepsTtl(node)
+                && (isOther
+                        || node.expiration().isEmpty()
+                        || !shown.flatMap(KeyNode::expiration).equals(node.expiration()));
+        shown = Optional.of(node);
+        model.show(node);
+        if (isOther) {
+            typed.clear();
+        }
+        Nodes.show(remove, node.expires());
+        if (isNewTime) {
+            totalTtl = node.expiration()
+                    .map(time -> Duration.between(clock.instant(), time))
+                    .orElse(Duration.ZERO);
+            showEnd(node.expiration());
+        }
+        leaseRow.ifPresent(row -> row.show(shown.filter(KeyNode::expires)));
+        tick();
+    }
+
+    private void showEnd(Optional<Instant> newEnd) {
+        end = newEnd;
+        Nodes.show(timeBar, end.isPresent());
+        Nodes.show(expiresRow, end.isPresent());
+        Nodes.show(steps, end.isPresent());
+        end.map(time -> time.atZone(ZoneId.systemDefault())).ifPresent(time -> {
+            boolean isToday = time.toLocalDate().equals(LocalDate.ofInstant(clock.instant(), time.getZone()));
+            expires.setText((isToday ? TODAY : LATER).format(time));
+        });
+    }
+
+    private void renewed(Lease lease) {
+        totalTtl = lease.granted();
+        model.renewed(lease.expiration());
+        showEnd(Optional.of(lease.expiration()));
+    }
+
+    private void tick() {
+        if (shown.isEmpty()) {
+            return;
+        }
+        leaseRow.ifPresent(LeaseRow::tick);
+        if (isStored && shown.get().expires()) {
+            timeLeft.setText(shown.get()
+                    .ttl()
+                    .map(ttl -> texts.get("snapshot.ttl", Durations.text(ttl)))
+                    .orElseGet(() -> texts.get("details.unknownTtl")));
+            return;
+        }
+        // A lease is not read while this pane is hidden, and may have been renewed since.
+        Optional<Duration> left = end.map(time -> Duration.between(clock.instant(), time))
+                .filter(time -> leaseRow.isEmpty() || !time.isNegative());
+        timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
+                .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
+        left.ifPresent(time -> timeBar.setProgress(
+                totalTtl.toMillis() <= 0 ? 0 : Math.max(0, (double) time.toMillis() / totalTtl.toMillis())));
+    }
+
+    private void setTyped() {
+        Optional<Long> lease = leaseRow.flatMap(_ -> Lease.id(typed.getText().strip()));
+        if (lease.isPresent()) {
+            model.attachTo(lease.get());
+            return;
+        }
+        TtlText.parse(typed.getText())
+                .ifPresentOrElse(time -> model.set(time, notice()), () -> showError(texts.get("ttl.wrong")));
+    }
+
+    private Notice notice() {
+        return quiet.isSelected() ? Notice.QUIET : Notice.NOTIFY;
+    }
+
+    private void showOutcome(Outcome outcome) {
+        boolean isWaiting = outcome instanceof Outcome.Waiting;
+        set.setDisable(isWaiting || typed.isDisable());
+        remove.setDisable(set.isDisable());
+        steps.setDisable(set.isDisable());
+        showError(
+                switch (outcome) {
+                    case Outcome.Ok _, Outcome.Waiting _ -> "";
+                    case Outcome.LostBytes _ -> texts.get("ttl.lost");
+                    case Outcome.Failed wrong -> message(wrong);
+                });
+    }
+
+    private String message(Outcome.Failed wrong) {
+        return switch (wrong.result()) {
+            case WriteOutcome.Applied _ -> "";
+            case WriteOutcome.Conflict _ ->
+                wrong.conflictText().map(text -> text.in(texts)).orElseGet(() -> texts.get("ttl.conflict"));
+            case WriteOutcome.Rejected(EtcdException reason) -> failureMessages.apply(reason);
+            case WriteOutcome.Unknown(EtcdException reason) -> failureMessages.apply(reason);
+        };
+    }
+
+    private void showError(String message) {
+        problem.setText(message);
+        Nodes.show(problem, !message.isEmpty());
+    }
+}

@@ -1,0 +1,163 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** Changes the TTL of the displayed key or directory. Confined to the FX thread. */
+public final class TtlViewModel {
+
+    /** Whether watchers are notified of a TTL change. */
+    public enum Notice {
+        NOTIFY,
+        /** {@code refresh=true}: the value is not resent and watchers are not notified. */
+        QUIET
+    }
+
+    /** The outcome of the last change. Immutable. */
+    public sealed interface Outcome {
+        /** No change was requested, or it succeeded. */
+        record Ok() implements Outcome {}
+
+        record Waiting() implements Outcome {}
+
+        /** The change failed, or its outcome is unknown. */
+        record Failed(WriteOutcome result, Optional<ConflictText> conflictText) implements Outcome {}
+
+        /** The change was not sent because it would have corrupted binary data. */
+        record LostBytes() implements Outcome {}
+    }
+
+    private final KeyAccess access;
+    private final Background background;
+    private final InstantSource clock;
+    private final Runnable reload;
+    private final BiConsumer<Key, Runnable> confirmDetach;
+    private final ReadOnlyObjectWrapper<Outcome> outcome = new ReadOnlyObjectWrapper<>(new Outcome.Ok());
+    private Optional<KeyNode> shown = Optional.empty();
+    private Optional<Instant> expiration = Optional.empty();
+
+    /**
+     * Creates a model with no key.
+     *
+     * @param reload reloads the displayed key after an unsuccessful change
+     * @param confirmDetach runs a change once the user has agreed to detach the key from its lease
+     */
+    public TtlViewModel(
+            KeyAccess access,
+            Background background,
+            InstantSource clock,
+            Runnable reload,
+            BiConsumer<Key, Runnable> confirmDetach) {
+        this.confirmDetach = confirmDetach;
+        this.access = access;
+        this.background = background;
+        this.clock = clock;
+        this.reload = reload;
+    }
+
+    public ReadOnlyObjectProperty<Outcome> outcomeProperty() {
+        return outcome.getReadOnlyProperty();
+    }
+
+    void show(KeyNode node) {
+        boolean isOther =
+                shown.filter(before -> before.key().equals(node.key())).isEmpty();
+        if (!shown.equals(Optional.of(node)) && !keepsTtl(node)) {
+            expiration = node.expiration();
+        }
+        shown = Optional.of(node);
+        if (isOther) {
+            outcome.set(new Outcome.Ok());
+        }
+    }
+
+    /** Whether this version of the shown key has no TTL of its own, but is still on the same lease. */
+    boolean keepsTtl(KeyNode node) {
+        return node.lease() != 0
+                && node.expiration().isEmpty()
+                && shown.filter(before -> before.key().equals(node.key()) && before.lease() == node.lease())
+                        .isPresent();
+    }
+
+    /** The lease of the shown key was renewed. */
+    void renewed(Instant newExpiration) {
+        expiration = Optional.of(newExpiration);
+    }
+
+    /** Sets the TTL. */
+    public void set(Duration time, Notice notice) {
+        shown.ifPresent(node -> change(node, time, notice));
+    }
+
+    /** Attaches the key to an existing lease. */
+    public void attachTo(long lease) {
+        shown.filter(node -> node.lease() != lease).ifPresent(node -> send(TtlRequests.attachTo(lease, node)));
+    }
+
+    /** Adds to the remaining TTL; does nothing to a permanent key. */
+    public void extend(Duration more, Notice notice) {
+        expiration.ifPresent(end -> set(TtlRequests.extended(end, more, clock.instant()), notice));
+    }
+
+    /** Removes the TTL. */
+    public void remove() {
+        shown.ifPresent(node -> {
+            if (TtlRequests.sendsLostBytes(node)) {
+                outcome.set(new Outcome.LostBytes());
+            } else {
+                send(TtlRequests.remove(node));
+            }
+        });
+    }
+
+    private void change(KeyNode node, Duration time, Notice notice) {
+        if (notice == Notice.QUIET) {
+            send(TtlRequests.refresh(node, time));
+        } else if (TtlRequests.sendsLostBytes(node)) {
+            outcome.set(new Outcome.LostBytes());
+        } else {
+            send(TtlRequests.set(node, time));
+        }
+    }
+
+    private void send(Write write) {
+        if (shown.filter(node -> node.lease() != 0).isPresent()) {
+            confirmDetach.accept(write.key(), () -> sendConfirmed(write));
+        } else {
+            sendConfirmed(write);
+        }
+    }
+
+    private void sendConfirmed(Write write) {
+        if (outcome.get() instanceof Outcome.Waiting) {
+            return;
+        }
+        outcome.set(new Outcome.Waiting());
+        background.run(() -> write(write), result -> {
+            outcome.set(result);
+            if (result instanceof Outcome.Failed) {
+                reload.run();
+            }
+        });
+    }
+
+    private Outcome write(Write write) {
+        WriteOutcome result = access.write(write);
+        return result instanceof WriteOutcome.Applied
+                ? new Outcome.Ok()
+                : new Outcome.Failed(result, ConflictText.of(access, write.guard(), result));
+    }
+}

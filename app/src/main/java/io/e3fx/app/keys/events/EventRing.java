@@ -1,0 +1,104 @@
+package io.e3fx.app.keys.events;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Watch;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A bounded buffer of the newest events of a key or subtree, without duplicates. Not thread-safe. */
+final class EventRing {
+
+    /** About as many events as a user would scroll through. */
+    static final int MAX_EVENTS = 1_000;
+
+    /** The limit on the total size of all values; negligible on a desktop machine. */
+    static final long MAX_CHARACTERS = 8L << 20;
+
+    private record Id(long modRevision, Bytes key) {
+        static Id of(Event event) {
+            return new Id(event.node().modRevision(), event.node().key().bytes());
+        }
+    }
+
+    private final Watch watch;
+    private final NavigableMap<Id, SeenEvent> events =
+            new TreeMap<>(Comparator.comparingLong(Id::modRevision).thenComparing(Id::key));
+    private long characters;
+    private boolean isTruncated;
+
+    EventRing(Watch watch) {
+        this.watch = watch;
+    }
+
+    /** Adds an event, or returns false if it is out of scope. A duplicate preserves the time when it was first seen. */
+    boolean add(SeenEvent seen) {
+        if (!isInScope(watch, seen.event())) {
+            return false;
+        }
+        Id id = Id.of(seen.event());
+        SeenEvent known = events.get(id);
+        if (known == null || known.seenAt().isEmpty()) {
+            events.put(id, seen);
+            characters += characters(seen) - (known == null ? 0 : characters(known));
+        }
+        while (events.size() > MAX_EVENTS || (characters > MAX_CHARACTERS && events.size() > 1)) {
+            characters -= characters(events.pollFirstEntry().getValue());
+            isTruncated = true;
+        }
+        return true;
+    }
+
+    /** Adds events from the cluster's history, newest first, until the buffer is full. */
+    void addPast(List<Event> newestFirst) {
+        for (Event event : newestFirst) {
+            boolean isOfPlace = add(new SeenEvent(event, Optional.empty()));
+            if (isOfPlace && !events.containsKey(Id.of(event))) {
+                return;
+            }
+        }
+    }
+
+    List<SeenEvent> newestFirst() {
+        return List.copyOf(events.descendingMap().values());
+    }
+
+    Optional<SeenEvent> oldest() {
+        return Optional.ofNullable(events.firstEntry()).map(Map.Entry::getValue);
+    }
+
+    /** Whether older events were evicted. */
+    boolean isTruncated() {
+        return isTruncated;
+    }
+
+    /**
+     * Whether the event is in the watch's scope. That includes the removal of a parent directory, which produces no
+     * events for its contents.
+     */
+    static boolean isInScope(Watch watch, Event event) {
+        Key key = event.node().key();
+        boolean isInPlace = watch.scope() == Watch.Scope.KEY
+                ? key.bytes().equals(watch.key().bytes())
+                : key.isAtOrBelow(watch.key());
+        return isInPlace
+                || (event.node().isDirectory()
+                        && event.action().isRemoval()
+                        && watch.key().isAtOrBelow(key));
+    }
+
+    private static long characters(SeenEvent seen) {
+        return characters(Optional.of(seen.event().node()))
+                + characters(seen.event().prevNode());
+    }
+
+    private static long characters(Optional<KeyNode> node) {
+        return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
+    }
+}

@@ -1,0 +1,179 @@
+package io.e3fx.app.keys.events;
+
+import io.e3fx.app.keys.undo.ChangesViewModel;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.MarkedKeys;
+import io.e3fx.app.page.Notice;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.v2.V2Names;
+import java.util.List;
+import java.util.Optional;
+
+/** The Events pane, which lists the key changes made by any client. Confined to the FX thread. */
+public final class EventsTool implements EventsView.Actions, Tool {
+
+    private static final String ID = "events";
+
+    /** Opens the pane. */
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.LIVE, AppCommand.Place.PAST);
+
+    /** Toggles notifications about other clients' changes to the selected key or directory. */
+    public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.MARK).asToggle();
+
+    public static final List<AppCommand> COMMANDS = List.of(OPEN, WATCH);
+
+    private final Page page;
+    private final ShownCluster cluster;
+    private final EventsViewModel model;
+    private final EventsView view;
+    private final MarkedKeys marked;
+    private final WatchedKeysViewModel watched;
+    private final Subscriptions subscriptions = new Subscriptions();
+    private Runnable openPane = () -> {};
+
+    /**
+     * Creates the tool for the page's cluster.
+     *
+     * @param changes the changes made through this app
+     * @param marked the keys and directories whose changes trigger notifications
+     */
+    public EventsTool(Page page, ChangesViewModel changes, MarkedKeys marked) {
+        this.marked = marked;
+        this.page = page;
+        cluster = page.cluster();
+        PageContext context = page.context();
+        model = new EventsViewModel(
+                cluster.keys().top(), cluster.session().past(), context.background(), context.clock());
+        // Deferred to the next pulse, so that a burst of changes does not update the tree and the list in one long
+        // stall.
+        cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
+        view = new EventsView(
+                model,
+                context.texts(),
+                context.failureMessages(),
+                this,
+                new ComparisonView(context.background(), context.texts()));
+        watched = new WatchedKeysViewModel(
+                marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
+        cluster.onWatchUpdates(watched::accept);
+        // A write's response may arrive after its watch event.
+        subscriptions.add(changes.journalProperty().subscribe(_ -> {
+            view.refresh();
+            watched.publish();
+        }));
+        subscriptions.add(watched.unseenProperty().subscribe(this::notifyUser));
+        subscriptions.add(marked.pathsProperty().subscribe(_ -> view.refresh()));
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        panes.add(ID, page.text("events.title"), Icon.LIVE, view);
+        openPane = () -> panes.open(ID);
+        commands.on(OPEN, () -> {
+                    followSelected();
+                    openPane.run();
+                    view.focus();
+                })
+                .toggle(
+                        WATCH,
+                        marked.isMarked(cluster.keys().selectedProperty()),
+                        () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
+    }
+
+    private void notifyUser(List<SeenEvent> unseen) {
+        page.host()
+                .notice(
+                        cluster,
+                        unseen.stream()
+                                .findFirst()
+                                .map(newest -> new Notice(
+                                        message(newest, unseen.size()), () -> open(newest.event()), watched::markAllSeen)));
+    }
+
+    private String message(SeenEvent newest, int count) {
+        Key key = newest.event().node().key();
+        String value = TreeEntry.of(newest.event().node()).valuePreview();
+        String one = newest.kind() == SeenEvent.Kind.CHANGED && !value.isEmpty()
+                ? page.text("watched.value", key, value)
+                : page.text("watched." + newest.kind(), key);
+        String all = count == 1 ? one : page.text("watched.more", one, count - 1);
+        return page.host().clusters().size() > 1
+                ? page.text("watched.of", page.host().title(cluster), all)
+                : all;
+    }
+
+    /** Lists the events of the watched path and shows the diff of the newest one. */
+    private void open(Event newest) {
+        watched.watchedPath(newest).ifPresent(this::follow);
+        openPane.run();
+        view.showNewest();
+    }
+
+    @Override
+    public void open(Key path) {
+        cluster.keys().reveal(path);
+    }
+
+    @Override
+    public void followSelected() {
+        follow(cluster.keys().selectedProperty().get().orElse(cluster.keys().top()));
+    }
+
+    private void follow(Key path) {
+        model.follow(cluster.isDirectory(path) ? Watch.subtree(path) : Watch.key(path));
+    }
+
+    @Override
+    public boolean isWatched(Key path) {
+        return marked.pathsProperty().get().contains(path);
+    }
+
+    @Override
+    public void mark(Key path) {
+        if (cluster.session().has(Trait.HIDDEN_KEYS) && V2Names.isInHidden(path)) {
+            page.host().warn(page.text("watched.hidden"));
+        } else if (marked.toggle(path)) {
+            page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));
+        } else {
+            page.host().warn(page.text("watched.most", MarkedKeys.MAX_MARKS));
+        }
+    }
+
+    /**
+     * Whether this app caused the event, on this page or on another with the same keys (as another user, for example).
+     */
+    private boolean isFromThisApp(Event event) {
+        return isOwn(event)
+                || page.host().clusters().stream()
+                        .filter(other -> other.session().hasSameKeys(cluster.session()))
+                        .anyMatch(other ->
+                                other.isOwn(event.node().key(), event.node().modRevision()));
+    }
+
+    @Override
+    public boolean isOwn(Event event) {
+        return cluster.isOwn(event.node().key(), event.node().modRevision());
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        watched.close();
+        page.host().notice(cluster, Optional.empty());
+        view.close();
+        model.close();
+    }
+}

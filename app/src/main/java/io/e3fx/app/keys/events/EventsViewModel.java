@@ -1,0 +1,197 @@
+package io.e3fx.app.keys.events;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.session.history.PastKeys;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.Watch;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+
+/**
+ * The events of a key or subtree. Live events come from the app's shared watch; earlier ones come from the cluster's
+ * history, if it has one. Confined to the FX thread.
+ */
+public final class EventsViewModel {
+
+    /** The state of the history from before the watch started. Immutable. */
+    public sealed interface Past {
+        /** The API provides no history. The list is complete from {@code seenSince} on. */
+        record Unavailable(Instant seenSince) implements Past {}
+
+        record Reading() implements Past {}
+
+        /** The history of these revisions has been read. */
+        record Read(KeyHistory.Coverage coverage) implements Past {}
+
+        record Failed(EtcdException problem) implements Past {}
+    }
+
+    /**
+     * The displayed events. Immutable.
+     *
+     * @param place the key or subtree that they belong to
+     * @param events newest first
+     * @param isTruncated whether older events were dropped because there were too many
+     */
+    public record State(Watch place, List<SeenEvent> events, boolean isTruncated, Past past) {}
+
+    private final Optional<PastKeys> history;
+    private final InstantSource clock;
+    private final Latest reading;
+    private final BooleanProperty watched = new SimpleBooleanProperty(false);
+    private final BooleanProperty paused = new SimpleBooleanProperty(false);
+    private final EventRing all;
+    private final ReadOnlyObjectWrapper<State> state;
+    private Watch place;
+    private EventRing listed;
+    private Past past;
+    private Instant seenSince;
+    private boolean isPastWanted = true;
+
+    /** Initially the list's capacity, because at the root every revision yields an event. */
+    private long maxRevisions = EventRing.MAX_EVENTS;
+
+    /**
+     * Starts collecting all events.
+     *
+     * @param top the directory that the shared watch covers
+     * @param history absent if the API has no history
+     */
+    public EventsViewModel(Key top, Optional<PastKeys> history, Background background, InstantSource clock) {
+        this.history = history;
+        this.clock = clock;
+        reading = new Latest(background);
+        place = Watch.subtree(top);
+        all = new EventRing(place);
+        listed = new EventRing(place);
+        seenSince = clock.instant();
+        past = new Past.Unavailable(seenSince);
+        state = new ReadOnlyObjectWrapper<>(new State(place, List.of(), false, past));
+        paused.subscribe(_ -> show());
+        watched.subscribe(_ -> refresh());
+    }
+
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    /** Whether the list is frozen. Events that arrive in the meantime are shown on resume. */
+    public BooleanProperty pausedProperty() {
+        return paused;
+    }
+
+    /** Whether the view is visible. While it is not, no history is read and no list is built. */
+    public BooleanProperty watchedProperty() {
+        return watched;
+    }
+
+    /** Lists the events of this key or subtree. */
+    public void follow(Watch next) {
+        place = next;
+        listed = new EventRing(next);
+        all.newestFirst().reversed().forEach(listed::add);
+        past = new Past.Unavailable(all.isTruncated() ? oldestSeen() : seenSince);
+        maxRevisions = EventRing.MAX_EVENTS;
+        isPastWanted = true;
+        paused.set(false);
+        refresh();
+    }
+
+    /** Reads the history again, over more revisions. */
+    public void searchFurther() {
+        maxRevisions = KeyHistory.further(maxRevisions);
+        isPastWanted = true;
+        paused.set(false);
+        refresh();
+    }
+
+    /** Applies watch updates. */
+    public void accept(List<WatchUpdate> updates) {
+        Instant now = clock.instant();
+        boolean isChanged = false;
+        for (WatchUpdate update : updates) {
+            switch (update) {
+                case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
+                case WatchUpdate.Reload _ -> {
+                    // A long search is never repeated without the user's request.
+                    maxRevisions = EventRing.MAX_EVENTS;
+                    seenSince = now;
+                    past = new Past.Unavailable(now);
+                    isPastWanted = true;
+                    isChanged = true;
+                }
+                case WatchUpdate.Live _
+                when past instanceof Past.Failed -> {
+                    maxRevisions = EventRing.MAX_EVENTS;
+                    isPastWanted = true;
+                    isChanged = true;
+                }
+                case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
+            }
+        }
+        if (isChanged) {
+            refresh();
+        }
+    }
+
+    /** Cancels any history read in progress. */
+    public void close() {
+        reading.cancel();
+    }
+
+    private boolean add(Event event, Instant now) {
+        if (!SeenEvent.isFromCluster(event)) {
+            return false;
+        }
+        SeenEvent seen = new SeenEvent(event, Optional.of(now));
+        all.add(seen);
+        return listed.add(seen);
+    }
+
+    private Instant oldestSeen() {
+        return all.oldest().flatMap(SeenEvent::seenAt).orElse(seenSince);
+    }
+
+    /** Reads the history, which may be long, only while the view is visible. */
+    private void refresh() {
+        if (!watched.get() && past instanceof Past.Reading) {
+            reading.cancel();
+            isPastWanted = true;
+        }
+        if (watched.get() && isPastWanted && history.isPresent()) {
+            isPastWanted = false;
+            past = new Past.Reading();
+            PastKeys keys = history.get();
+            Watch wanted = place;
+            long revisions = maxRevisions;
+            reading.request(() -> keys.changes(wanted, revisions), this::applyHistory, failure -> {
+                past = new Past.Failed(failure);
+                show();
+            });
+        }
+        show();
+    }
+
+    private void applyHistory(PastKeys.Changes found) {
+        listed.addPast(found.changes());
+        past = new Past.Read(found.coverage());
+        show();
+    }
+
+    private void show() {
+        if (watched.get() && !paused.get()) {
+            state.set(new State(place, listed.newestFirst(), listed.isTruncated(), past));
+        }
+    }
+}

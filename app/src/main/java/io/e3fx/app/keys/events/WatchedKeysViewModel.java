@@ -1,0 +1,132 @@
+package io.e3fx.app.keys.events;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.page.MarkedKeys;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
+
+/**
+ * Collects other clients' changes to watched keys and directories until the user has seen them. Confined to the FX
+ * thread.
+ */
+final class WatchedKeysViewModel implements AutoCloseable {
+
+    /** The notification delay. A write's response may arrive after its watch event; the delay also batches changes. */
+    static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final MarkedKeys marked;
+    private final Predicate<? super Event> isOwn;
+    private final Duration pause;
+    private final Background background;
+    private final InstantSource clock;
+    private final ReadOnlyObjectWrapper<List<SeenEvent>> unseen = new ReadOnlyObjectWrapper<>(List.of());
+    private EventRing events = newRing();
+    private Subscription waiting = Subscription.EMPTY;
+    private boolean isWaiting;
+
+    /**
+     * Creates an empty model.
+     *
+     * @param isOwn whether this app made a change; such changes are not reported
+     * @param pause the delay between a change and its notification
+     */
+    WatchedKeysViewModel(
+            MarkedKeys marked,
+            Predicate<? super Event> isOwn,
+            Duration pause,
+            Background background,
+            InstantSource clock) {
+        this.marked = marked;
+        this.isOwn = isOwn;
+        this.pause = pause;
+        this.background = background;
+        this.clock = clock;
+    }
+
+    /** The unseen events, newest first; at most {@link EventRing#MAX_EVENTS}. */
+    ReadOnlyObjectProperty<List<SeenEvent>> unseenProperty() {
+        return unseen.getReadOnlyProperty();
+    }
+
+    /** Applies watch updates. */
+    void accept(List<WatchUpdate> updates) {
+        if (marked.pathsProperty().get().isEmpty()) {
+            return;
+        }
+        boolean isAdded = false;
+        for (WatchUpdate update : updates) {
+            if (update instanceof WatchUpdate.Changed(Event event)
+                    && SeenEvent.isFromCluster(event)
+                    && watchedPath(event).isPresent()) {
+                isAdded |= events.add(new SeenEvent(event, Optional.of(clock.instant())));
+            }
+        }
+        if (isAdded) {
+            publishLater();
+        }
+    }
+
+    private void publishLater() {
+        if (!isWaiting) {
+            isWaiting = true;
+            waiting = background.runInterruptibly(
+                    () -> {
+                        background.scheduler().sleep(pause);
+                        return pause;
+                    },
+                    _ -> {
+                        isWaiting = false;
+                        publish();
+                    });
+        }
+    }
+
+    /** Returns the watched path that covers the event. */
+    Optional<Key> watchedPath(Event event) {
+        return marked.pathsProperty().get().stream()
+                .filter(path -> EventRing.isInScope(Watch.subtree(path), event))
+                .findFirst();
+    }
+
+    /** Drops this app's own changes, and publishes the remaining events that are older than the notification delay. */
+    void publish() {
+        Instant last = clock.instant().minus(pause);
+        List<SeenEvent> others = events.newestFirst().stream()
+                .filter(seen -> !isOwn.test(seen.event()))
+                .toList();
+        events = newRing();
+        others.forEach(events::add);
+        unseen.set(others.stream()
+                .filter(seen -> seen.seenAt().filter(last::isBefore).isEmpty())
+                .toList());
+        if (unseen.get().size() < others.size()) {
+            publishLater();
+        }
+    }
+
+    /** Marks all events as seen. */
+    void markAllSeen() {
+        events = newRing();
+        unseen.set(List.of());
+    }
+
+    @Override
+    public void close() {
+        waiting.unsubscribe();
+    }
+
+    private static EventRing newRing() {
+        return new EventRing(Watch.subtree(Key.ROOT));
+    }
+}

@@ -1,0 +1,63 @@
+package io.e3fx.app.keys.history;
+
+import io.e3fx.app.session.history.Deletion.DeletedKey;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/** The values of deleted keys, read at the revision before each deletion. */
+final class DeletedValues {
+
+    /** The values of one restore stay in memory so that it can be undone. */
+    static final int MAX_RESTORE_MIB = 256;
+
+    /** etcd's default {@code --max-txn-ops}. */
+    private static final int MAX_BATCH_KEYS = 128;
+
+    /** A larger value gets a request of its own. */
+    static final int MAX_BATCH_BYTES = 2 << 20;
+
+    private DeletedValues() {}
+
+    /**
+     * Reads all values or none. Blocks.
+     *
+     * @param progress receives the number of keys read so far
+     * @return absent if the cluster did not return every key, for example because a permission was revoked
+     */
+    static Optional<List<KeyNode>> read(PastRevisions revisions, List<DeletedKey> keys, IntConsumer progress)
+            throws EtcdException, InterruptedException {
+        List<KeyNode> nodes = new ArrayList<>();
+        while (nodes.size() < keys.size()) {
+            List<DeletedKey> rest = keys.subList(nodes.size(), keys.size());
+            List<Key> batch = nextBatch(rest);
+            List<KeyNode> found =
+                    revisions.keysAt(rest.getFirst().lastRevision()).readAll(batch);
+            if (found.size() != batch.size()) {
+                return Optional.empty();
+            }
+            nodes.addAll(found);
+            progress.accept(nodes.size());
+        }
+        return Optional.of(nodes);
+    }
+
+    private static List<Key> nextBatch(List<DeletedKey> keys) {
+        List<Key> batch = new ArrayList<>();
+        long bytes = 0;
+        for (DeletedKey next : keys) {
+            bytes += next.key().bytes().size() + next.valueBytes();
+            boolean isFull = batch.size() == MAX_BATCH_KEYS || (bytes > MAX_BATCH_BYTES && !batch.isEmpty());
+            if (isFull || next.deletedRevision() != keys.getFirst().deletedRevision()) {
+                break;
+            }
+            batch.add(next.key());
+        }
+        return batch;
+    }
+}

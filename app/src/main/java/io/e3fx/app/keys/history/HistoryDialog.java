@@ -1,0 +1,183 @@
+package io.e3fx.app.keys.history;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.history.PastKeys;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextArea;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+
+/** Lists the versions of a key, compares each with the current value, and restores the selected one. */
+final class HistoryDialog extends PastDialog<PastKeys.Changes> {
+
+    /** Showing more would make the dialog slow. */
+    private static final int SHOWN_CHARACTERS = 20_000;
+
+    private final Key key;
+    private final KeyAccess access;
+    private final PageContext context;
+    private final boolean isSnapshot;
+    private final Runnable onRestored;
+    private final ListView<Event> changes = list("past-changes", "history.accessible", this::line, HistoryDialog::icon);
+    private final TextArea value = new FormArea();
+    private final ComparisonView comparison;
+    private final Label leaseNote;
+
+    /**
+     * Starts reading the versions.
+     *
+     * @param access writes the restored version
+     * @param onRestored called after a successful restore
+     */
+    HistoryDialog(Page page, Key key, PastKeys past, PastRevisions revisions, KeyAccess access, Runnable onRestored) {
+        super(page, "history", key, maxRevisions -> past.versions(key, maxRevisions));
+        this.key = key;
+        this.access = access;
+        this.context = page.context();
+        this.isSnapshot = page.cluster().session().snapshot().isPresent();
+        this.onRestored = onRestored;
+        value.setId("past-value");
+        value.setEditable(false);
+        value.getStyleClass().add("code-input");
+        value.setAccessibleText(text("history.value"));
+        HBox.setHgrow(value, Priority.ALWAYS);
+        HBox top = new HBox(changes, value);
+        top.getStyleClass().add("past-version");
+        comparison = new ComparisonView(context.background(), context.texts());
+        comparison.getStyleClass().add("in-dialog");
+        comparison.visibleProperty().bind(Bindings.isNotEmpty(changes.getItems()));
+        leaseNote = message(text("restore.lease"));
+        Button browse = Nodes.button(
+                Icon.HISTORY,
+                text("history.browse"),
+                () -> selected().ifPresent(
+                                change -> browse(revisions, key, change.node().modRevision())),
+                Styles.SMALL);
+        browse.setId("history-browse");
+        browse.disableProperty()
+                .bind(changes.getSelectionModel().selectedItemProperty().isNull());
+        content().getChildren().addAll(top, browse, comparison, leaseNote);
+        changes.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected());
+        read();
+    }
+
+    private String line(Event change) {
+        return text(
+                "history." + (change.action().isRemoval() ? "DELETE" : change.action()),
+                Texts.number(change.node().modRevision()));
+    }
+
+    private static Icon icon(Event change) {
+        return switch (change.action()) {
+            case CREATE -> Icon.ADD_KEY;
+            case DELETE, COMPARE_AND_DELETE, EXPIRE -> Icon.DELETE;
+            case GET, SET, UPDATE, COMPARE_AND_SWAP -> Icon.EDIT;
+        };
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return changes;
+    }
+
+    /** Selects the version before the current one. */
+    @Override
+    void show(PastKeys.Changes result) {
+        List<Event> found = result.changes();
+        changes.getItems().setAll(found);
+        changes.getSelectionModel().select(Math.min(1, found.size() - 1));
+        showCoverage(
+                found.isEmpty() ? text("history.none") : result.isCut() ? text("past.cut") : "",
+                result.coverage(),
+                result.isCut());
+    }
+
+    @Override
+    void end() {
+        super.end();
+        comparison.close();
+    }
+
+    private Optional<Event> selected() {
+        return Optional.ofNullable(changes.getSelectionModel().getSelectedItem());
+    }
+
+    private long selectedLease() {
+        return selected().map(change -> change.node().lease()).orElse(0L);
+    }
+
+    private Event now() {
+        return changes.getItems().getFirst();
+    }
+
+    private void showSelected() {
+        Optional<Bytes> then = selected().flatMap(change -> change.node().value());
+        String shown = then.map(bytes ->
+                        ByteKind.readable(bytes, selected().orElseThrow().node().modRevision()))
+                .orElse("");
+        value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
+        action().setDisable(isSnapshot || then.isEmpty() || selected().equals(Optional.of(now())));
+        Nodes.show(leaseNote, selectedLease() != 0 && now().action().isRemoval());
+        if (selected().isPresent()) {
+            comparison.show(
+                    text(
+                            now().action().isRemoval() ? "history.difference.gone" : "history.difference",
+                            Texts.number(now().node().modRevision())),
+                    then.orElse(Bytes.EMPTY),
+                    now().node().value().orElse(Bytes.EMPTY));
+        }
+    }
+
+    @Override
+    protected void send() {
+        Bytes old = selected().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
+        long lease = selectedLease();
+        long newest = now().node().modRevision();
+        boolean isGone = now().action().isRemoval();
+        showError("");
+        action().setDisable(true);
+        context.background()
+                .run(
+                        () -> isGone
+                                ? access.restore(key, old, lease)
+                                : access.save(key, old, new Ttl.Unchanged(Optional.empty()), newest),
+                        this::handleResult);
+    }
+
+    private void handleResult(WriteOutcome result) {
+        switch (result) {
+            case WriteOutcome.Applied _ -> {
+                close();
+                onRestored.run();
+            }
+            case WriteOutcome.Conflict _ -> {
+                showError(text("history.conflict"));
+                read();
+            }
+            case WriteOutcome.Rejected(var problem) ->
+                showError(context.failureMessages().apply(problem));
+            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.plan.Transfer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.TextField;
+import javafx.util.StringConverter;
+
+/** Compares with a directory in any open cluster, including the current one. */
+final class ClusterSide implements ComparisonSide {
+
+    private final ShownCluster here;
+    private final PageHost host;
+    private final Texts texts;
+    private final ComboBox<ShownCluster> cluster = new ComboBox<>();
+    private final TextField directory = new TextField();
+
+    /**
+     * Preselects another cluster if one is open.
+     *
+     * @param host provides all open clusters, including the current one
+     */
+    ClusterSide(ShownCluster here, PageHost host, Texts texts) {
+        this.here = here;
+        this.host = host;
+        this.texts = texts;
+        cluster.setId("compare-cluster");
+        cluster.getItems().setAll(host.clusters());
+        cluster.setConverter(titles());
+        cluster.setValue(host.clusters().stream()
+                .filter(other -> !other.equals(here))
+                .findFirst()
+                .orElse(here));
+        directory.setId("compare-directory");
+        directory.setText(here.selectedDirectory().toString());
+    }
+
+    @Override
+    public List<Node> fields() {
+        return List.of(
+                RequestDialog.field(texts.get("compare.with.cluster"), cluster),
+                RequestDialog.field(texts.get("compare.with.directory"), directory));
+    }
+
+    @Override
+    public void onChange(Runnable action) {
+        cluster.valueProperty().subscribe((_, _) -> action.run());
+        directory.textProperty().subscribe((_, _) -> action.run());
+    }
+
+    @Override
+    public Optional<Callable<Differences>> reading(Planner planner, String directoryHere, Scope scope) {
+        ShownCluster there = cluster.getValue();
+        Transfer.Route route = new Transfer.Route(
+                access(there).path(directory.getText()), access(here).path(directoryHere));
+        return Optional.of(() -> planner.compareDirectory(
+                there.access(), OperationCommands.copyKind(there.session(), here.session()), route, scope));
+    }
+
+    @Override
+    public String subject(String directoryHere) {
+        return host.title(cluster.getValue()) + " " + directory.getText().strip() + " \u2192 " + directoryHere;
+    }
+
+    @Override
+    public String name() {
+        return "compare.with";
+    }
+
+    private static ConnectionSettings access(ShownCluster cluster) {
+        return cluster.session().access();
+    }
+
+    private StringConverter<ShownCluster> titles() {
+        return new StringConverter<>() {
+            @Override
+            public String toString(ShownCluster one) {
+                if (one == null) {
+                    return "";
+                }
+                String title = host.title(one);
+                return one.equals(here) ? texts.get("compare.with.same", title) : title;
+            }
+
+            @Override
+            public ShownCluster fromString(String text) {
+                throw new UnsupportedOperationException("not editable");
+            }
+        };
+    }
+}

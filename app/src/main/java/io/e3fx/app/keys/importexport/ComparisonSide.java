@@ -1,0 +1,37 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import javafx.scene.Node;
+
+/** The part of the differences dialog that selects the source to compare with. Confined to the FX thread. */
+interface ComparisonSide {
+
+    /** Returns the input fields for the source. The first one gets the focus. */
+    List<Node> fields();
+
+    /** Registers an action to run whenever the input changes. */
+    void onChange(Runnable action);
+
+    /**
+     * Returns the task that computes the differences; absent until the user has specified the source.
+     *
+     * @param directory the destination directory, as typed
+     */
+    Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope);
+
+    /** Returns the subject of the task that applies the differences to the given directory. */
+    String subject(String directory);
+
+    /** Whether the source is predetermined, so that the dialog shows the differences without asking for input. */
+    default boolean isFixed() {
+        return false;
+    }
+
+    /** Returns the prefix of this source's resource bundle keys. */
+    String name();
+}

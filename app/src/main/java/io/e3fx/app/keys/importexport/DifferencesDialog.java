@@ -1,0 +1,152 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.operations.PlanWarnings;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.task.KeyTally;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** Asks for a source to compare with, shows the differences, and applies the selected ones. */
+final class DifferencesDialog extends RequestDialog {
+
+    private final ComparisonSide side;
+    private final Planner planner;
+    private final DifferencesViewModel model;
+    private final PageContext context;
+    private final Texts texts;
+    private final boolean isReadOnly;
+    private final BiConsumer<String, Plan> start;
+    private final TextField directory = new TextField();
+    private final CheckBox both = new CheckBox();
+    private final Label warnings = message("");
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /**
+     * Creates the dialog.
+     *
+     * @param scope the initial scope, which the user can change
+     * @param start receives the task's subject and the changes to apply
+     */
+    DifferencesDialog(Page page, ComparisonSide side, Scope scope, Planner planner, BiConsumer<String, Plan> start) {
+        super(
+                page.host().window(),
+                Icon.COPY,
+                page.text(side.name() + ".title"),
+                page.text("differences.look"),
+                page.text("cancel"));
+        this.side = side;
+        this.planner = planner;
+        this.context = page.context();
+        this.texts = context.texts();
+        this.start = start;
+        isReadOnly = page.cluster().session().isSnapshot();
+        model = new DifferencesViewModel(context.background());
+        ComparisonView comparison = new ComparisonView(context.background(), texts);
+        DifferencesView view = new DifferencesView(model, texts, comparison);
+        directory.setId("differences-directory");
+        directory.setText(page.cluster().selectedDirectory().toString());
+        both.setId("differences-both");
+        both.setText(texts.get("differences.both"));
+        both.setSelected(scope == Scope.BOTH);
+        HBox fields = new HBox(side.fields().toArray(Node[]::new));
+        fields.getStyleClass().add("differences-fields");
+        content().getChildren().add(fields);
+        if (!side.isFixed()) {
+            fields.getChildren().add(field(texts.get(side.name() + ".here"), directory));
+            content().getChildren().add(both);
+        }
+        fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
+        VBox.setVgrow(content(), Priority.ALWAYS);
+        VBox.setVgrow(view, Priority.ALWAYS);
+        VBox.setVgrow(comparison, Priority.ALWAYS);
+        content().getChildren().addAll(view, warnings);
+        if (isReadOnly) {
+            view.hideSelection();
+        }
+        side.onChange(model::reset);
+        directory.textProperty().subscribe((_, _) -> model.reset());
+        both.selectedProperty().subscribe((_, _) -> model.reset());
+        subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
+        subscriptions.add(model.selectedProperty().subscribe(_ -> showAction()));
+        subscriptions.add(comparison.managedProperty().subscribe(_ -> fit()));
+        addStyleClass("differences-dialog");
+        onClosed(() -> {
+            subscriptions.close();
+            view.close();
+        });
+        if (side.isFixed()) {
+            send();
+        }
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return side.isFixed() ? action() : content().lookup(".text-field");
+    }
+
+    @Override
+    protected void send() {
+        if (model.stateProperty().get() instanceof State.Found && !isReadOnly) {
+            model.plan().ifPresent(plan -> {
+                close();
+                start.accept(side.subject(directory.getText().strip()), plan);
+            });
+            return;
+        }
+        Optional<Callable<Differences>> reading =
+                side.reading(planner, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
+        reading.ifPresentOrElse(model::compare, () -> showError(texts.get(side.name() + ".missing")));
+    }
+
+    private void show(State state) {
+        Optional<Plan> plan = state instanceof State.Found found
+                ? Optional.of(found.differences().plan())
+                : Optional.empty();
+        warnings.setText(
+                plan.map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
+                        .orElse(""));
+        Nodes.show(warnings, !warnings.getText().isEmpty());
+        showError(reason(state));
+        showAction();
+    }
+
+    private void showAction() {
+        State state = model.stateProperty().get();
+        KeyTally selected = model.selectedProperty().get();
+        setDestructive(!isReadOnly && selected.isDestructive());
+        action().setText(
+                        state instanceof State.Found && !isReadOnly
+                                ? selected.planned(texts)
+                                : texts.get("differences.look"));
+        action().setDisable(state instanceof State.Reading
+                || (state instanceof State.Found && (isReadOnly || selected.equals(KeyTally.NONE))));
+    }
+
+    private String reason(State state) {
+        return switch (state) {
+            case State.InvalidFile(var failure) -> texts.get("file.fault." + failure.fault(), failure.arguments());
+            case State.Failed(var failure) -> PlanWarnings.failure(failure, context);
+            case State.Nothing _, State.Reading _, State.Found _ -> "";
+        };
+    }
+}

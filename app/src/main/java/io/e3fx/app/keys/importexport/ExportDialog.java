@@ -1,0 +1,212 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.keys.importexport.ExportViewModel.State;
+import io.e3fx.app.keys.importexport.ExportViewModel.Written;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.util.StringConverter;
+
+/** Asks for the format and destination of an export, and shows a preview and any data that would be lost. */
+final class ExportDialog extends RequestDialog {
+
+    private final ExportViewModel model;
+    private final PageContext context;
+    private final Texts texts;
+    private final PageHost host;
+    private final String name;
+    private final ComboBox<FileFormat> format = new ComboBox<>();
+    private final PathField place;
+    private final Label summary = Nodes.label("", "dialog-sentence");
+    private final LossesView losses;
+    private final TextArea beginning = new FormArea();
+    private final Subscriptions subscriptions = new Subscriptions();
+    private Optional<Path> replaced = Optional.empty();
+
+    /** Starts reading the given keys and directories, which must not overlap. */
+    ExportDialog(PageHost host, ExportViewModel model, List<Key> paths, PageContext context) {
+        super(
+                host.window(),
+                Icon.SAVE,
+                context.texts().get("export.title"),
+                context.texts().get("export.action"),
+                context.texts().get("cancel"));
+        this.host = host;
+        this.model = model;
+        this.context = context;
+        this.texts = context.texts();
+        this.name = name(paths);
+        format.setId("export-format");
+        format.getItems().setAll(FileFormat.values());
+        format.setConverter(names());
+        format.valueProperty().bindBidirectional(model.formatProperty());
+        place = new PathField("export-place", texts);
+        place.addChooser("connect.choose", this::choose);
+        losses = new LossesView(texts);
+        summary.setId("export-summary");
+        beginning.setId("export-beginning");
+        beginning.setEditable(false);
+        beginning.setPrefRowCount(10);
+        beginning.getStyleClass().add("code-input");
+        content()
+                .getChildren()
+                .addAll(
+                        Nodes.label(
+                                paths.size() == 1
+                                        ? paths.getFirst().toString()
+                                        : texts.get("export.several", paths.size()),
+                                "dialog-path"),
+                        field(texts.get("export.format"), format),
+                        summary,
+                        losses,
+                        field(texts.get("export.beginning"), beginning),
+                        field(texts.get("export.place"), place));
+        place.typed().setAccessibleText(texts.get("export.place"));
+        subscriptions.add(format.valueProperty().subscribe(this::propose));
+        subscriptions.add(place.typed().textProperty().subscribe(_ -> setActionText("export.action")));
+        subscriptions.add(model.stateProperty().subscribe(state -> show(state)));
+        content().getStyleClass().add("exchange");
+        widen();
+        onClosed(() -> {
+            subscriptions.close();
+            model.close();
+        });
+        model.read(paths);
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return format;
+    }
+
+    @Override
+    protected void send() {
+        Optional<Path> path = place.path();
+        if (path.isEmpty()) {
+            showError(texts.get("export.place.wrong"));
+        } else if (Files.exists(path.get()) && !replaced.equals(path)) {
+            if (format.getValue() == FileFormat.FOLDER || Files.isDirectory(path.get())) {
+                showError(texts.get("export.exists"));
+                return;
+            }
+            showError(texts.get("export.replace.sentence"));
+            setActionText("export.replace");
+            replaced = path;
+        } else {
+            model.write(path.get(), this::written);
+        }
+    }
+
+    private void written(Written result) {
+        switch (result) {
+            case Written.Done(Path file) -> {
+                close();
+                host.toast(texts.get("export.done", file));
+            }
+            case Written.Exists _ -> showError(texts.get("export.exists"));
+            case Written.Failed(String details) -> showError(texts.get("export.failed", details));
+        }
+    }
+
+    private void setActionText(String action) {
+        replaced = Optional.empty();
+        action().setText(texts.get(action));
+    }
+
+    private void choose() {
+        Optional<Path> selected = place.saveFile(host.window());
+        if (selected.isPresent() && format.getValue() != FileFormat.FOLDER) {
+            replaced = selected;
+        }
+    }
+
+    /** Gives the destination the extension of the format, and keeps the rest of what was typed. */
+    private void propose(FileFormat wanted) {
+        Path path = place.path().orElseGet(() -> Path.of(System.getProperty("user.home"), name));
+        String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
+        place.typed()
+                .setText(path.toString().replaceFirst("(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
+    }
+
+    private static String name(List<Key> paths) {
+        String name = paths.getFirst().name().text();
+        return paths.size() > 1 || name.isEmpty() ? "keys" : UserFiles.fileName(name);
+    }
+
+    private void show(State state) {
+        action().setDisable(true);
+        format.setDisable(state instanceof State.Writing);
+        switch (state) {
+            case State.Reading(int count) -> summary.setText(texts.get("export.reading", count));
+            case State.Preparing _ -> summary.setText(texts.get("export.preparing"));
+            case State.Writing(int written, int count) -> summary.setText(texts.get("export.writing", written, count));
+            case State.Ready ready -> {
+                summary.setText(summary(ready));
+                losses.show(ready.losses());
+                beginning.setText(ready.beginning());
+                if (ready.keyCount() > 0) {
+                    showError("");
+                }
+                fit();
+            }
+            case State.ReadFailed(EtcdException problem) -> fail(message(problem));
+            case State.DiskFailed(String details) -> fail(texts.get("export.spoolFailed", details));
+        }
+    }
+
+    private String summary(State.Ready ready) {
+        return texts.join(
+                texts.get("export.summary", ready.keyCount()),
+                ready.revision().isPresent()
+                        ? texts.get(
+                                "export.revision",
+                                String.valueOf(ready.revision().getAsLong()))
+                        : "",
+                ready.keyCount() > FileLimits.MAX_KEYS ? texts.get("export.notImportable", FileLimits.MAX_KEYS) : "");
+    }
+
+    private void fail(String message) {
+        summary.setText("");
+        showError(message);
+        action().setDisable(true);
+    }
+
+    private String message(EtcdException problem) {
+        return problem.is(EtcdException.Reason.COMPACTED)
+                ? texts.get("export.compacted")
+                : context.failureMessages().apply(problem);
+    }
+
+    private StringConverter<FileFormat> names() {
+        return new StringConverter<>() {
+            @Override
+            public String toString(FileFormat one) {
+                return one == null ? "" : texts.get("export.format." + one);
+            }
+
+            @Override
+            public FileFormat fromString(String text) {
+                throw new UnsupportedOperationException("not editable");
+            }
+        };
+    }
+}

@@ -1,0 +1,235 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.keyspace.formats.Export;
+import io.e3fx.keyspace.formats.ExportSource;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.ExportAdapter;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+
+/** Reads keys once, previews them in a format, and writes them. Closing cancels. Confined to the FX thread. */
+public final class ExportViewModel implements AutoCloseable {
+
+    public sealed interface State {
+        record Reading(int keyCount) implements State {}
+
+        /** The keys are being checked against the format. */
+        record Preparing() implements State {}
+
+        /** The keys could not be read, or their revision was compacted meanwhile. */
+        record ReadFailed(EtcdException problem) implements State {}
+
+        /** The temporary file could not be used. */
+        record DiskFailed(String details) implements State {}
+
+        /**
+         * The keys are ready to be written.
+         *
+         * @param revision the revision at which they were read; absent for the v2 API
+         * @param beginning a preview of the start of the file
+         */
+        record Ready(int keyCount, OptionalLong revision, Losses losses, String beginning) implements State {}
+
+        record Writing(int writtenCount, int keyCount) implements State {}
+    }
+
+    /** The result of a write. */
+    public sealed interface Written {
+        /** The file or folder is complete. */
+        record Done(Path place) implements Written {}
+
+        /** The target already exists and was left unchanged. */
+        record Exists(String place) implements Written {}
+
+        /** An I/O error; the target is unchanged. */
+        record Failed(String details) implements Written {}
+    }
+
+    private static final int KEYS_PER_PROGRESS_UPDATE = 500;
+
+    private final KeyAccess keys;
+    private final char separator;
+    private final Latest work;
+    private final Background background;
+    private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0));
+    private Optional<ExportSource> source = Optional.empty();
+    private Optional<Export> export = Optional.empty();
+    private OptionalLong revision = OptionalLong.empty();
+    private boolean isRead;
+    private boolean isFormatSelected;
+
+    public ExportViewModel(KeyAccess keys, char separator, Background background) {
+        this.keys = keys;
+        this.separator = separator;
+        this.background = background;
+        this.work = new Latest(background);
+        format.subscribe((_, now) -> {
+            if (!export.map(Export::format).equals(Optional.of(now))) {
+                isFormatSelected = true;
+                fit();
+            }
+        });
+    }
+
+    /** The output format. Defaults to a format that can represent every key that was read. */
+    public ObjectProperty<FileFormat> formatProperty() {
+        return format;
+    }
+
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    /** Reads the given keys and directories recursively. They must not overlap. */
+    public void read(List<Key> selection) {
+        close();
+        state.set(new State.Reading(0));
+        List<Key> sorted = selection.stream().sorted().toList();
+        ExportSource into =
+                new ExportSource(sorted, separator, keys.revisions().isPresent(), progress(State.Reading::new));
+        source = Optional.of(into);
+        run(() -> {
+            OptionalLong at = into.read(keys);
+            return () -> {
+                revision = at;
+                isRead = true;
+                fit();
+            };
+        });
+    }
+
+    private void fit() {
+        if (!isRead) {
+            return;
+        }
+        ExportSource all = source.orElseThrow();
+        Optional<FileFormat> selected = isFormatSelected ? Optional.of(format.get()) : Optional.empty();
+        dropExport();
+        state.set(new State.Preparing());
+        run(() -> {
+            Export fitted = selected.map(one -> ExportAdapter.fit(all, one, separator))
+                    .orElseGet(() -> ExportAdapter.fitEveryKey(all, separator));
+            String beginning = fitted.preview();
+            return () -> {
+                export = Optional.of(fitted);
+                format.set(fitted.format());
+                state.set(new State.Ready(fitted.keyCount(), revision, fitted.losses(), beginning));
+            };
+        });
+    }
+
+    /** Background work that returns its continuation on the FX thread. */
+    private interface Step {
+        Runnable run() throws IOException, EtcdException, InterruptedException;
+    }
+
+    private void run(Step step) {
+        work.request(
+                () -> {
+                    try {
+                        return step.run();
+                    } catch (IOException | UncheckedIOException e) {
+                        return (Runnable) () -> fail(new State.DiskFailed(details(e)));
+                    }
+                },
+                Runnable::run,
+                failure -> fail(new State.ReadFailed(failure)));
+    }
+
+    private void fail(State failure) {
+        close();
+        state.set(failure);
+    }
+
+    /**
+     * Writes the keys, if they are ready.
+     *
+     * @param place the file, or the folder to create
+     */
+    public void write(Path place, Consumer<? super Written> done) {
+        if (state.get() instanceof State.Ready ready) {
+            Export fitted = export.orElseThrow();
+            state.set(new State.Writing(0, ready.keyCount()));
+            IntConsumer progress = progress(count -> new State.Writing(count, ready.keyCount()));
+            work.run(() -> write(fitted, place, progress), result -> {
+                state.set(ready);
+                done.accept(result);
+            });
+        }
+    }
+
+    private static Written write(Export fitted, Path place, IntConsumer progress) {
+        try {
+            fitted.write(place, progress);
+            return new Written.Done(place);
+        } catch (FileAlreadyExistsException e) {
+            return new Written.Exists(e.getFile());
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            return new Written.Failed(details(e));
+        }
+    }
+
+    private static String details(Exception failure) {
+        Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+        return String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage());
+    }
+
+    /** Returns a progress callback whose updates are ignored once the export has moved to another phase. */
+    private IntConsumer progress(IntFunction<State> at) {
+        return count -> {
+            if (count % KEYS_PER_PROGRESS_UPDATE == 0) {
+                State next = at.apply(count);
+                background.mailbox().post(() -> {
+                    if (next.getClass().isInstance(state.get())) {
+                        state.set(next);
+                    }
+                });
+            }
+        };
+    }
+
+    private void dropExport() {
+        work.cancel();
+        export.ifPresent(fitted -> release(fitted::close));
+        export = Optional.empty();
+    }
+
+    /** Freeing a large temporary file takes a while. */
+    private void release(Runnable close) {
+        background.run(
+                () -> {
+                    close.run();
+                    return true;
+                },
+                _ -> {});
+    }
+
+    @Override
+    public void close() {
+        dropExport();
+        source.ifPresent(all -> release(all::close));
+        source = Optional.empty();
+        isRead = false;
+    }
+}

@@ -1,0 +1,62 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.PathField;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+
+/** Compares with a file or a folder of files. */
+final class FileSide implements ComparisonSide {
+
+    private final PathField place;
+    private final KeyNaming naming;
+    private final Texts texts;
+
+    FileSide(Window owner, KeyNaming naming, Texts texts) {
+        this.naming = naming;
+        this.texts = texts;
+        place = new PathField("import-file", texts);
+        place.addChooser("connect.choose", () -> place.openFile(owner));
+        place.addChooser("import.folder", () -> place.openFolder(owner));
+    }
+
+    @Override
+    public List<Node> fields() {
+        Label kinds = Nodes.paragraph(texts.get("import.kinds"), "remark");
+        VBox field = RequestDialog.field(texts.get("import.file"), place);
+        place.typed().setAccessibleText(texts.get("import.file"));
+        field.getChildren().add(kinds);
+        return List.of(field);
+    }
+
+    @Override
+    public void onChange(Runnable action) {
+        place.typed().textProperty().subscribe((_, _) -> action.run());
+    }
+
+    @Override
+    public Optional<Callable<Differences>> reading(Planner planner, String directory, Scope scope) {
+        return place.path().map(file -> () -> planner.compareFile(file, naming, directory, scope));
+    }
+
+    @Override
+    public String subject(String directory) {
+        return directory;
+    }
+
+    @Override
+    public String name() {
+        return "import";
+    }
+}

@@ -1,0 +1,114 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.keys.undo.ChangesViewModel;
+import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Planner.Scope;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.client.Key;
+import java.util.List;
+
+/** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */
+public final class ImportExportTool implements Tool {
+
+    public static final AppCommand EXPORT = new AppCommand("export", Icon.SAVE, AppCommand.Place.KEYS);
+
+    public static final AppCommand IMPORT = new AppCommand("import", AppCommand.Place.KEYS);
+
+    /** Compares a directory with another one. */
+    public static final AppCommand COMPARE = new AppCommand("compareWith", AppCommand.Place.KEYS);
+
+    public static final List<AppCommand> COMMANDS = List.of(EXPORT, IMPORT, COMPARE);
+
+    private final Page page;
+    private final OperationCommands operations;
+
+    public ImportExportTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+        this.page = page;
+        operations = new OperationCommands(page, changes, tasks);
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        commands.on(EXPORT, this::export)
+                .on(IMPORT, () -> show(fileSide(), Scope.THERE, Activity.FILES))
+                .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
+    }
+
+    /**
+     * Previews and restores keys of a snapshot in this cluster.
+     *
+     * @param paths the keys and directories to restore; empty for the whole snapshot
+     */
+    public void restore(ShownCluster snapshot, List<Key> paths) {
+        ConnectionSettings here = page.cluster().session().access();
+        if (here.has(Trait.TEXT_PATHS)) {
+            page.host().warn(page.text("restoreKeys.v2"));
+        } else if (here.separator() != snapshot.session().access().separator()) {
+            page.host().warn(page.text("restoreKeys.separator", String.valueOf(here.separator())));
+        } else if (page.safeguard().mayWrite()) {
+            String message = page.text(
+                    "restoreKeys.sentence",
+                    page.host().title(snapshot),
+                    page.host().title(page.cluster()));
+            List<Key> wanted = paths.isEmpty() ? List.of(snapshot.keys().top()) : paths;
+            show(new RestoreSide(snapshot.access(), wanted, message), Scope.THERE, Activity.RESTORE);
+        }
+    }
+
+    private void export() {
+        List<Key> selected = operations.selected();
+        new ExportDialog(
+                        page.host(),
+                        new ExportViewModel(
+                                page.cluster().session().keys(),
+                                page.cluster().session().access().separator(),
+                                page.context().background()),
+                        selected.isEmpty() ? List.of(page.cluster().keys().top()) : selected,
+                        page.context())
+                .show();
+    }
+
+    private ComparisonSide fileSide() {
+        ConnectionSettings access = page.cluster().session().access();
+        return new FileSide(
+                page.host().window(),
+                new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator()),
+                page.context().texts());
+    }
+
+    private ComparisonSide clusterSide() {
+        return new ClusterSide(page.cluster(), page.host(), page.context().texts());
+    }
+
+    private void show(ComparisonSide side, Scope scope, Activity activity) {
+        Planner planner = new Planner(
+                page.cluster().access(),
+                OperationCommands.limits(),
+                page.context().clock());
+        new DifferencesDialog(
+                        page,
+                        side,
+                        scope,
+                        planner,
+                        (subject, plan) -> operations.run(new TaskLabel(activity, subject), plan, () -> {}))
+                .show();
+    }
+
+    @Override
+    public void close() {
+        operations.close();
+    }
+}

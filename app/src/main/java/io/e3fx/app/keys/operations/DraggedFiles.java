@@ -1,0 +1,143 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.files.Folders;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import javafx.util.Subscription;
+
+/**
+ * The files of dragged keys. They are read into memory when a drag begins, and written to a private temporary folder only when it
+ * leaves the window. They stay until the page is closed, because the receiver may read them later. Confined to the FX thread.
+ */
+final class DraggedFiles implements AutoCloseable {
+
+    /** The files of one drag. Thread-safe. */
+    private static final class Drag {
+        private final Set<Key> keys;
+        private final OutgoingFiles files;
+        private boolean isDeleted;
+
+        Drag(Set<Key> keys, OutgoingFiles files) {
+            this.keys = keys;
+            this.files = files;
+        }
+
+        /** Returns why the files could not be written. */
+        synchronized Optional<IOException> write() {
+            try {
+                if (!isDeleted) {
+                    files.write();
+                }
+                return Optional.empty();
+            } catch (IOException e) {
+                // The receiver must not get only some of the files.
+                var _ = delete();
+                return Optional.of(e);
+            }
+        }
+
+        synchronized boolean delete() {
+            isDeleted = true;
+            return DraggedFiles.delete(files.folder());
+        }
+    }
+
+    private final KeyAccess keys;
+    private final Background background;
+    private final Path temporary;
+    private final Consumer<IOException> failed;
+
+    /** The folders of earlier drags. */
+    private final List<Path> delivered = new ArrayList<>();
+
+    private Optional<Drag> current = Optional.empty();
+    private boolean isWritten;
+    private Subscription reading = Subscription.EMPTY;
+    private boolean isReading;
+
+    /**
+     * Performs no I/O.
+     *
+     * @param temporary the folder for temporary files
+     * @param failed notified when files cannot be written
+     */
+    DraggedFiles(KeyAccess keys, Background background, Path temporary, Consumer<IOException> failed) {
+        this.keys = keys;
+        this.background = background;
+        this.temporary = temporary;
+        this.failed = failed;
+    }
+
+    /** Begins to read these keys for a new drag. */
+    void prepare(List<Key> wanted) {
+        reading.unsubscribe();
+        release(false);
+        isReading = true;
+        Path folder = temporary.resolve("e3fx-" + UUID.randomUUID());
+        List<Key> paths = List.copyOf(wanted);
+        reading = background.runInterruptibly(() -> OutgoingFiles.read(keys, paths, folder), files -> {
+            current = files.map(read -> new Drag(Set.copyOf(paths), read));
+            isReading = false;
+        });
+    }
+
+    boolean isReading() {
+        return isReading;
+    }
+
+    /** Where {@link #write} puts the files of these keys; empty unless they have been read. */
+    List<Path> paths(List<Key> wanted) {
+        return current.filter(drag -> drag.keys.equals(Set.copyOf(wanted)))
+                .map(drag -> drag.files.roots())
+                .orElse(List.of());
+    }
+
+    /** Begins to write the files of the current drag, once. */
+    void write() {
+        if (current.isPresent() && !isWritten) {
+            isWritten = true;
+            background.run(current.get()::write, failure -> failure.ifPresent(failed));
+        }
+    }
+
+    /** Ends the current drag. Files that were written are deleted now if they are unused, and otherwise by {@link #close}. */
+    void release(boolean areUnused) {
+        if (current.isPresent() && isWritten) {
+            if (areUnused) {
+                background.run(current.get()::delete, _ -> {});
+            } else {
+                delivered.add(current.get().files.folder());
+            }
+        }
+        current = Optional.empty();
+        isWritten = false;
+    }
+
+    @Override
+    public void close() {
+        reading.unsubscribe();
+        release(true);
+        for (Path folder : delivered) {
+            background.run(() -> delete(folder), _ -> {});
+        }
+    }
+
+    private static boolean delete(Path folder) {
+        try {
+            Folders.delete(folder);
+            return true;
+        } catch (IOException _) {
+            // The operating system eventually cleans up its temporary folder.
+            return false;
+        }
+    }
+}

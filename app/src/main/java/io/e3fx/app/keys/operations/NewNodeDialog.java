@@ -1,0 +1,215 @@
+package io.e3fx.app.keys.operations;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.TtlText;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.v2.V2Writes;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.LocalFiles;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import java.io.File;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import javafx.stage.Window;
+
+/** Asks for the path, value and TTL of a new key or directory, and creates it. */
+public final class NewNodeDialog extends RequestDialog {
+
+    public enum Kind {
+        KEY("key", Icon.ADD_KEY),
+        DIRECTORY("directory", Icon.ADD_DIRECTORY),
+        /** A key in a directory, whose name the cluster chooses. */
+        IN_ORDER("inOrder", Icon.ADD_KEY);
+
+        private final String text;
+        private final Icon icon;
+
+        Kind(String text, Icon icon) {
+            this.text = text;
+            this.icon = icon;
+        }
+    }
+
+    /**
+     * The location of the new node.
+     *
+     * @param directory the default parent directory
+     * @param connection determines the path syntax
+     */
+    public record Place(Key directory, ConnectionSettings connection) {
+        /** Returns the initial text of the path field. */
+        String text() {
+            char separator = connection.separator();
+            if (directory.isRoot()) {
+                return separator == Key.SLASH ? directory.toString() : "";
+            }
+            return directory.toString() + separator;
+        }
+    }
+
+    private final Window owner;
+    private final Kind kind;
+    private final ConnectionSettings connection;
+    private final KeyAccess access;
+    private final PageContext context;
+    private final Consumer<Key> onCreated;
+    private final TextField path = new TextField();
+    private final TextArea value = new FormArea();
+    private final TextField ttl = new TextField();
+
+    /**
+     * Creates the dialog.
+     *
+     * @param onCreated receives the path of the created node
+     */
+    public NewNodeDialog(
+            Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> onCreated) {
+        super(
+                owner,
+                kind.icon,
+                context.texts().get("new." + kind.text + ".title"),
+                context.texts().get("new." + kind.text + ".action"),
+                context.texts().get("cancel"));
+        this.owner = owner;
+        this.kind = kind;
+        this.connection = place.connection();
+        this.access = access;
+        this.context = context;
+        this.onCreated = onCreated;
+        boolean isInOrder = kind == Kind.IN_ORDER;
+        path.setId("new-path");
+        path.setText(isInOrder ? place.directory().toString() : place.text());
+        path.setPrefColumnCount(36);
+        path.focusedProperty()
+                .subscribe(isFocused -> context.background().mailbox().post(path::end));
+        value.setId("new-value");
+        value.setPrefRowCount(6);
+        value.getStyleClass().add("code-input");
+        ttl.setId("new-ttl");
+        ttl.setPromptText(text("new.ttl.prompt"));
+        content().getChildren().add(field(text(isInOrder ? "new.inOrder.path" : "new.path"), path));
+        boolean mayLackSlash = !connection.has(Trait.TEXT_PATHS) && connection.separator() == Key.SLASH;
+        if (isInOrder || mayLackSlash) {
+            Label note = Nodes.paragraph(text(isInOrder ? "new.inOrder.remark" : "new.v3.remark"), "dialog-sentence");
+            content().getChildren().add(note);
+        }
+        if (kind != Kind.DIRECTORY) {
+            content().getChildren().add(valueField());
+        }
+        content().getChildren().add(field(text("new.ttl"), ttl));
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return path;
+    }
+
+    @Override
+    protected void send() {
+        String typed = path.getText().strip();
+        Key key = connection.path(typed);
+        boolean isNameMissing = typed.isEmpty() || typed.charAt(typed.length() - 1) == connection.separator();
+        if (isNameMissing && kind != Kind.IN_ORDER) {
+            showError(text("new.path.missing"));
+            path.requestFocus();
+            return;
+        }
+        Optional<Ttl> time = time();
+        if (time.isEmpty()) {
+            showError(text("new.ttl.wrong"));
+            ttl.requestFocus();
+            return;
+        }
+        action().setDisable(true);
+        Write write = write(key, Bytes.of(value.getText()), time.get());
+        context.background().run(() -> access.write(write), this::showResult);
+    }
+
+    private Write write(Key key, Bytes newValue, Ttl time) {
+        return switch (kind) {
+            case KEY -> Write.create(key, newValue, time);
+            case DIRECTORY -> V2Writes.putDirectory(key, time, Guard.Existence.MUST_NOT_EXIST);
+            case IN_ORDER -> new Write.Append(key, newValue, time);
+        };
+    }
+
+    private void showResult(WriteOutcome result) {
+        switch (result) {
+            case WriteOutcome.Applied(var event) -> {
+                close();
+                onCreated.accept(event.node().key());
+            }
+            case WriteOutcome.Conflict conflict -> showError(context.texts().get("problem.105", conflict.key()));
+            case WriteOutcome.Rejected notDone -> showError(context.failureMessages().apply(notDone.failure()));
+            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
+        }
+    }
+
+    private Optional<Ttl> time() {
+        String typed = ttl.getText().strip();
+        Optional<Long> lease = connection.has(Trait.LEASES) ? Lease.id(typed) : Optional.empty();
+        if (lease.isPresent()) {
+            return Optional.of(new Ttl.OnLease(lease.get()));
+        }
+        return typed.isEmpty() ? Optional.of(Ttl.NONE) : TtlText.parse(typed).map(Ttl::of);
+    }
+
+    private VBox valueField() {
+        VBox field = field(text("new.value"), value);
+        Button fromFile = Nodes.button(Icon.SAVE, text("new.fromFile"), this::chooseFile, Styles.SMALL);
+        fromFile.setId("new-from-file");
+        HBox footer = new HBox(Nodes.spacer(), fromFile);
+        footer.setAlignment(Pos.CENTER_LEFT);
+        field.getChildren().add(footer);
+        return field;
+    }
+
+    private void chooseFile() {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(text("new.fromFile"));
+        File file = chooser.showOpenDialog(owner);
+        if (file != null) {
+            int maxBytes = OperationCommands.limits().maxFileBytes();
+            context.background().run(() -> LocalFiles.read(file.toPath(), maxBytes), this::useFileContent);
+        }
+    }
+
+    private void useFileContent(LocalFiles.Content content) {
+        switch (content) {
+            case LocalFiles.Content.Text(String text) -> {
+                value.setText(text);
+                showError("");
+            }
+            case LocalFiles.Content.TooLarge(int maxBytes) ->
+                showError(context.texts().get("file.tooLarge", maxBytes / 1024));
+            case LocalFiles.Content.NotText _ -> showError(text("file.notText"));
+            case LocalFiles.Content.Unreadable(String details) ->
+                showError(context.texts().get("file.unreadable", details));
+        }
+    }
+
+    private String text(String name) {
+        return context.texts().get(name);
+    }
+}

@@ -1,0 +1,452 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.keys.undo.ChangeTexts;
+import io.e3fx.app.keys.undo.ChangesViewModel;
+import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.undo.UndoCommands;
+import io.e3fx.app.keys.browser.TreeDrops;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PageHost;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.keyspace.plan.FileImportPlanner;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.keyspace.plan.TtlRun;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import javafx.stage.FileChooser;
+
+/** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
+public final class OperationCommands implements TreeDrops, AutoCloseable {
+
+    private static final OperationLimits LIMITS = OperationLimits.defaults();
+
+    private final Page page;
+    private final ShownCluster cluster;
+    private final JournaledKeys access;
+    private final TasksViewModel tasks;
+    private final PageContext context;
+    private final PageHost host;
+    private final UndoCommands undo;
+    private final DraggedFiles draggedFiles;
+    private final ChangeTexts texts;
+    private final Planner planner;
+
+    public OperationCommands(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+        this.page = page;
+        this.cluster = page.cluster();
+        this.access = changes.keys();
+        this.tasks = tasks;
+        this.context = page.context();
+        this.host = page.host();
+        planner = new Planner(access, LIMITS, context.clock());
+        undo = new UndoCommands(page, changes);
+        draggedFiles = new DraggedFiles(
+                access,
+                context.background(),
+                Path.of(System.getProperty("java.io.tmpdir")),
+                failure -> page.host()
+                        .warn(page.context().texts().get("files.dragFailed", String.valueOf(failure.getMessage()))));
+        texts = new ChangeTexts(context.texts(), context.failureMessages());
+    }
+
+    public void register(CommandTable table) {
+        table.on(AppCommand.RENAME, this::rename)
+                .on(AppCommand.MOVE_TO, () -> askDestination(Activity.MOVE))
+                .on(AppCommand.COPY_TO, () -> askDestination(Activity.COPY))
+                .on(AppCommand.DUPLICATE, this::duplicate)
+                .on(AppCommand.TTL, () -> askTtl(selected()))
+                .on(AppCommand.WRITE, this::write)
+                .on(AppCommand.FILES, this::chooseFiles);
+    }
+
+    @Override
+    public void transfer(List<Key> keys, Key directory, TreeDrops.Kind how) {
+        Transfer.Kind kind = how == TreeDrops.Kind.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY;
+        Transfer transfer =
+                Transfer.into(kind, withoutRoot(keys), directory, connection().separator());
+        if (transfer.routes().isEmpty()) {
+            return;
+        }
+        boolean isOne = transfer.routes().size() == 1;
+        showTransferDialog(new TransferDialog.Request(
+                activity(kind),
+                transfer.routes().stream().map(Transfer.Route::source).toList(),
+                isOne ? transfer.routes().getFirst().target() : directory,
+                true));
+    }
+
+    /** Asks whether to delete the selected keys. */
+    public void deleteSelected() {
+        List<Key> paths = selected();
+        if (paths.size() == 1) {
+            cluster.editor()
+                    .stateProperty()
+                    .get()
+                    .shown()
+                    .filter(node -> node.key().equals(paths.getFirst()))
+                    .ifPresent(node -> delete(List.of(node)));
+        } else {
+            deleteAll(paths);
+        }
+    }
+
+    /** Reads the current state of the given paths and asks whether to delete them. */
+    public void deleteAll(List<Key> paths) {
+        List<Key> wanted = withoutRoot(paths);
+        var _ = context.background().runInterruptibly(() -> readable(wanted), nodes -> {
+            if (!nodes.isEmpty()) {
+                delete(nodes);
+            }
+        });
+    }
+
+    /** Asks whether to delete the given nodes, which have already been read. */
+    public void delete(List<KeyNode> nodes) {
+        if (!page.safeguard().mayWrite()) {
+            return;
+        }
+        JournaledKeys keys = access.asOneEntry(
+                new TaskLabel(Activity.WRITE, nodes.getFirst().key().toString()));
+        new DeleteDialog(host.window(), nodes, keys, context, new DeleteDialog.Actions() {
+                    @Override
+                    public void deleted(KeyNode key) {
+                        done(context.texts().get("delete.done", key.key().toString()), keys.number());
+                        cluster.keys().reveal(key.key().parent());
+                    }
+
+                    @Override
+                    public OptionalLong revision() throws EtcdException, InterruptedException {
+                        return cluster.session().revision();
+                    }
+
+                    @Override
+                    public void deleteAll(List<KeyNode> all, OptionalLong revision, KeyTally counted) {
+                        Key first = all.getFirst().key();
+                        run(
+                                new TaskLabel(Activity.DELETE, all.size() == 1 ? first.toString() : first + ", \u2026"),
+                                counted,
+                                together ->
+                                        new PlanRun(together, Plan.deleting(all, revision), LIMITS, context.clock()),
+                                () -> cluster.keys().reveal(first.parent()));
+                    }
+                })
+                .show();
+    }
+
+    private List<KeyNode> readable(List<Key> paths) throws InterruptedException {
+        List<KeyNode> nodes = new ArrayList<>();
+        for (Key path : paths) {
+            try {
+                access.read(path).node().ifPresent(nodes::add);
+            } catch (EtcdException _) {
+                // A key that cannot be read is not offered for deletion.
+            }
+        }
+        return nodes;
+    }
+
+    @Override
+    public void prepareFiles(List<Key> keys) {
+        List<Key> wanted = withoutRoot(keys);
+        if (!wanted.isEmpty()) {
+            draggedFiles.prepare(wanted);
+        }
+    }
+
+    @Override
+    public boolean isPreparingFiles() {
+        return draggedFiles.isReading();
+    }
+
+    @Override
+    public List<Path> preparedFiles(List<Key> keys) {
+        return draggedFiles.paths(withoutRoot(keys));
+    }
+
+    @Override
+    public void writeFiles() {
+        draggedFiles.write();
+    }
+
+    @Override
+    public void releaseFiles(boolean areUnused) {
+        draggedFiles.release(areUnused);
+    }
+
+    @Override
+    public void close() {
+        draggedFiles.close();
+    }
+
+    @Override
+    public void files(List<Path> files, Key directory) {
+        FileImportPlanner importPlanner = new FileImportPlanner(files, LIMITS);
+        if (importPlanner.names().isEmpty()) {
+            host.warn(text("files.none"));
+            return;
+        }
+        showTransferDialog(
+                new TransferDialog.Request(Activity.FILES, importPlanner.names(), directory, true),
+                (transfer, progress) -> planner.plan(transfer, importPlanner.read(transfer, progress)));
+    }
+
+    /** Asks for files and imports them into the selected directory. */
+    private void chooseFiles() {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(text("files.title"));
+        List<File> selected = chooser.showOpenMultipleDialog(host.window());
+        if (selected != null) {
+            files(selected.stream().map(File::toPath).toList(), cluster.selectedDirectory());
+        }
+    }
+
+    /** Confirms a plan and applies it as a task. */
+    public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
+        run(label, plan.tally(), keys -> new PlanRun(keys, plan, LIMITS, context.clock()), whenAllDone);
+    }
+
+    /** Runs a job as a task and records all its changes as one journal entry. */
+    public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
+        if (page.safeguard().mayWrite()) {
+            page.safeguard().confirmIfProduction(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
+        }
+    }
+
+    private void start(TaskLabel label, Function<KeyAccess, Job> work, Runnable whenAllDone) {
+        JournaledKeys keys = access.asOneEntry(label);
+        boolean isStarted = tasks.start(
+                label,
+                monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
+                report -> {
+                    showResult(label, report, keys.number());
+                    if (report.isAllDone()) {
+                        whenAllDone.run();
+                    }
+                });
+        if (!isStarted) {
+            host.warn(text("tasks.busy"));
+        }
+    }
+
+    public static OperationLimits limits() {
+        return LIMITS;
+    }
+
+    private void showResult(TaskLabel label, TaskReport report, long number) {
+        String message = context.texts().get("tasks.told", texts.task(label), texts.report(report));
+        if (report.isAllDone()) {
+            done(message, number);
+        } else {
+            host.warn(message);
+        }
+    }
+
+    /** Shows a success message, with an undo action if the given journal entry can be undone. */
+    public void done(String message, long number) {
+        if (access.isUndoable(number)) {
+            host.offer(message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO));
+        } else {
+            host.toast(message);
+        }
+    }
+
+    private void rename() {
+        selected().stream()
+                .findFirst()
+                .ifPresent(path -> showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
+    }
+
+    private void duplicate() {
+        selected().stream()
+                .findFirst()
+                .ifPresent(path -> showTransferDialog(new TransferDialog.Request(
+                        Activity.COPY,
+                        List.of(path),
+                        Key.of(path.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), path.separator()),
+                        false)));
+    }
+
+    private void askDestination(Activity activity) {
+        List<Key> sources = selected();
+        if (!sources.isEmpty()) {
+            Key place = sources.size() == 1
+                    ? sources.getFirst()
+                    : sources.getFirst().parent();
+            showTransferDialog(new TransferDialog.Request(activity, sources, place, false));
+        }
+    }
+
+    /** Asks for a new TTL for the given paths. */
+    public void askTtl(List<Key> paths) {
+        if (!paths.isEmpty() && page.safeguard().mayWrite()) {
+            var _ = context.background()
+                    .request(
+                            () -> TtlRequests.firstExpiring(access, paths),
+                            expiring -> askTtl(paths, expiring.isPossible()),
+                            failure -> host.warn(context.failureMessages().apply(failure)));
+        }
+    }
+
+    private void askTtl(List<Key> paths, boolean canExtend) {
+        new TtlDialog(
+                        host.window(),
+                        paths,
+                        canExtend,
+                        cluster.session().has(Trait.SILENT_REFRESH),
+                        context,
+                        (change, notice) -> changeTtl(paths, change, notice))
+                .show();
+    }
+
+    /** Sets, extends or removes the TTL of the given paths. */
+    public void changeTtl(List<Key> paths, TtlRun.Change change, TtlRun.Notice notice) {
+        if (paths.isEmpty() || !page.safeguard().mayWrite()) {
+            return;
+        }
+        Key first = paths.getFirst();
+        TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
+        Function<KeyAccess, Job> work = keys -> new TtlRun(keys, paths, change, notice, LIMITS, context.clock());
+        page.safeguard()
+                .beforeDetaching(
+                        paths, () -> run(label, KeyTally.of(KeyTally.Effect.UPDATE, paths.size()), work, () -> {}));
+    }
+
+    private void write() {
+        if (!page.safeguard().mayWrite()) {
+            return;
+        }
+        Key path = cluster.keys().selectedProperty().get().orElse(Key.ROOT);
+        Optional<KeyNode> shown = cluster.editor()
+                .stateProperty()
+                .get()
+                .shown()
+                .filter(node -> node.key().equals(path));
+        new WriteDialog(page, path, shown, access, node -> delete(List.of(node))).show();
+    }
+
+    /** Asks where to copy keys from another cluster, or from this cluster's other API. */
+    public void copyFrom(ShownCluster other, List<Key> keys) {
+        List<Key> sources = withoutRoot(keys);
+        if (sources.isEmpty()) {
+            host.warn(text("takeOver.none"));
+            return;
+        }
+        Key first = sources.getFirst();
+        KeyAccess source = other.access();
+
+        showTransferDialog(
+                new TransferDialog.Request(
+                        Activity.COPY,
+                        copyKind(other.session(), cluster.session()),
+                        sources,
+                        sources.size() == 1
+                                ? first.in(first.parent(), connection().separator())
+                                : first.parent(),
+                        true,
+                        Optional.of(host.title(cluster))),
+                (transfer, progress) -> planner.plan(source, transfer, progress));
+    }
+
+    /** The kind of a copy from one connection to another, or of their comparison. */
+    public static Transfer.Kind copyKind(KeyspaceSession from, KeyspaceSession to) {
+        if (from.isSnapshot() || to.isSnapshot()) {
+            return Transfer.Kind.FROM_SNAPSHOT;
+        }
+        return from.hasSameKeys(to) ? Transfer.Kind.COPY : Transfer.Kind.TAKE_OVER;
+    }
+
+    /** Returns the selected keys, or the root's children if nothing below the root is selected. */
+    public List<Key> selectedOrAll() {
+        List<Key> selected = selected();
+        if (!selected.isEmpty()) {
+            return selected;
+        }
+        List<Key> all = new ArrayList<>();
+        cluster.keys()
+                .treeProperty()
+                .get()
+                .directory(Key.ROOT)
+                .ifPresent(root -> root.children().forEach(entry -> all.add(entry.key())));
+        return all;
+    }
+
+    private void showTransferDialog(TransferDialog.Request request) {
+
+        showTransferDialog(request, (transfer, progress) -> planner.plan(access, transfer, progress));
+    }
+
+    private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {
+        if (!page.safeguard().mayWrite()) {
+            return;
+        }
+        new TransferDialog(
+                        host.window(),
+                        request,
+                        connection(),
+                        cluster::isDirectory,
+                        importPlanner,
+                        context,
+                        plan -> start(request, plan))
+                .show();
+    }
+
+    private void start(TransferDialog.Request request, Plan plan) {
+        Key target = plan.items().getFirst().target();
+        TaskLabel label = new TaskLabel(
+                request.activity(),
+                request.sources().getFirst()
+                        + (request.isOne() ? " \u2192 " : ", \u2026 \u2192 ")
+                        + request.targetCluster().map(title -> title + " ").orElse("")
+                        + (request.isOne() ? target : target.parent()));
+        run(label, plan, () -> cluster.keys().reveal(target));
+    }
+
+    private ConnectionSettings connection() {
+        return cluster.session().access();
+    }
+
+    /** Returns the outermost selected keys and directories, excluding the root. */
+    public List<Key> selected() {
+        return withoutRoot(cluster.keys().selectedKeys());
+    }
+
+    private static List<Key> withoutRoot(List<Key> keys) {
+        return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
+    }
+
+    private static Activity activity(Transfer.Kind kind) {
+        return kind == Transfer.Kind.MOVE ? Activity.MOVE : Activity.COPY;
+    }
+
+    private String text(String name) {
+        return context.texts().get(name);
+    }
+}

@@ -1,0 +1,122 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.files.Folders;
+import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Subtree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}. */
+public final class OutgoingFiles {
+
+    /** Small enough to be written during a drag. */
+    static final Subtree.Bounds BOUNDS = new Subtree.Bounds(200, 4L * 1024 * 1024);
+
+    private final Path folder;
+    private final List<Path> roots = new ArrayList<>();
+    private final List<Path> directories = new ArrayList<>();
+    private final Map<Path, Bytes> files = new HashMap<>();
+    private final Set<String> taken = new HashSet<>();
+
+    private OutgoingFiles(Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * Reads keys and directories recursively. Blocks on the cluster, but does not touch the disk.
+     *
+     * @param folder where the files will be written
+     * @return empty if any key could not be read or has lost bytes, or if the data is too large
+     */
+    static Optional<OutgoingFiles> read(KeyAccess keys, List<Key> paths, Path folder) throws InterruptedException {
+        OutgoingFiles outgoing = new OutgoingFiles(folder);
+        int nodes = 0;
+        long bytes = 0;
+        for (Key path : paths) {
+            Optional<Subtree> subtree = read(keys, path);
+            if (subtree.isEmpty()) {
+                return Optional.empty();
+            }
+            nodes += subtree.get().nodes().size();
+            bytes += subtree.get().valueBytes();
+            if (nodes > BOUNDS.maxNodes() || bytes > BOUNDS.maxValueBytes()) {
+                return Optional.empty();
+            }
+            outgoing.add(subtree.get());
+        }
+        return Optional.of(outgoing);
+    }
+
+    private static Optional<Subtree> read(KeyAccess keys, Key path) throws InterruptedException {
+        try {
+            return Optional.of(Subtree.read(keys, path, BOUNDS, _ -> {}).withDirectories(path))
+                    .filter(subtree -> subtree.nodes().stream()
+                            .flatMap(node -> node.value().stream())
+                            .noneMatch(LostBytes::areIn));
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
+    }
+
+    private void add(Subtree subtree) {
+        Map<Key, Path> parents = new HashMap<>();
+        for (KeyNode node : subtree.nodes()) {
+            Path parent = parents.getOrDefault(node.key().parent(), folder);
+            Path place = free(parent, UserFiles.fileName(node.key().name().text()));
+            if (node.isDirectory()) {
+                parents.put(node.key(), place);
+                directories.add(place);
+            } else {
+                files.put(place, node.value().orElse(Bytes.EMPTY));
+            }
+            if (node.equals(subtree.nodes().getFirst())) {
+                roots.add(place);
+            }
+        }
+    }
+
+    /** The folder that {@link #write} creates. */
+    Path folder() {
+        return folder;
+    }
+
+    /** One file or folder for each key that was asked for. */
+    List<Path> roots() {
+        return List.copyOf(roots);
+    }
+
+    /** Writes the files, which only their owner can read. */
+    void write() throws IOException {
+        for (Path directory : directories) {
+            Folders.createPrivate(directory);
+        }
+        for (Map.Entry<Path, Bytes> file : files.entrySet()) {
+            Folders.writePrivate(file.getKey(), file.getValue().toArray());
+        }
+    }
+
+    /** Two keys may get the same file name, and some file systems ignore case and Unicode normalization. */
+    private Path free(Path parent, String name) {
+        Path place = parent.resolve(name);
+        while (!taken.add(
+                Normalizer.normalize(place.toString(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT))) {
+            place = place.resolveSibling(place.getFileName() + "_");
+        }
+        return place;
+    }
+}

@@ -1,0 +1,119 @@
+package io.e3fx.app.keys.operations;
+
+import static io.e3fx.app.ui.RequestDialog.message;
+
+import io.e3fx.app.keys.undo.ChangeTexts;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Transfer;
+import javafx.collections.FXCollections;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.RadioButton;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.VBox;
+
+/** Previews a plan and asks how to handle keys that already exist. */
+final class PlanPane extends VBox {
+
+    private static final double ROW_HEIGHT = 28;
+
+    private final Plan plan;
+    private final Texts texts;
+    private final ToggleGroup choices = new ToggleGroup();
+
+    PlanPane(Plan plan, boolean isFiles, Texts texts) {
+        this.plan = plan;
+        this.texts = texts;
+        getStyleClass().add("plan");
+        getChildren()
+                .add(message(texts.get("plan.summary", plan.keyCount(), plan.directoryCount(), plan.valueBytes())));
+        ListView<PlanItem> items = new ListView<>(FXCollections.observableList(plan.items()));
+        items.setId("plan-items");
+        items.setAccessibleText(texts.get("plan.accessible"));
+        items.setFixedCellSize(ROW_HEIGHT);
+        items.setPrefHeight(Math.clamp(plan.items().size() * ROW_HEIGHT + 6, 62, 190));
+        items.setCellFactory(_ -> new ItemCell());
+        getChildren().add(items);
+        int taken = plan.count(TargetState.TAKEN);
+        if (taken > 0) {
+            getChildren().add(message(texts.get("plan.taken", taken)));
+            for (OnExisting choice : OnExisting.values()) {
+                RadioButton button = new RadioButton(texts.get("plan." + choice));
+                button.setId("plan-" + choice);
+                button.setUserData(choice);
+                button.setToggleGroup(choices);
+                button.setSelected(choice == OnExisting.SKIP);
+                getChildren().add(button);
+            }
+        }
+        String warnings = PlanWarnings.of(plan, texts);
+        if (!warnings.isEmpty()) {
+            getChildren().add(message(warnings));
+        }
+        long blocked = plan.puts().stream()
+                .filter(item -> item.place() == TargetState.BLOCKED)
+                .count();
+        if (blocked > 0) {
+            getChildren().add(message(texts.get("plan.blocked", blocked)));
+        }
+        if (!plan.unreadable().files().isEmpty()) {
+            int named = Math.min(plan.unreadable().files().size(), 3);
+            getChildren()
+                    .add(message(texts.get(
+                            "plan.leftOut",
+                            plan.unreadable().files().size(),
+                            String.join(", ", plan.unreadable().files().subList(0, named)))));
+        }
+        if (plan.directoryCount() > 0 && !isFiles) {
+            String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
+            getChildren().add(message(texts.get(omitted + (plan.kind() == Transfer.Kind.MOVE ? "move" : "copy"))));
+        }
+    }
+
+    /** Runs the action now, and whenever {@link #plan} changes. */
+    void onChoice(Runnable action) {
+        var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
+    }
+
+    /** The plan with the selected policy. */
+    Plan plan() {
+        return plan.with(onExisting());
+    }
+
+    /** Returns the selected policy. If no target existed during planning, keys created since then are skipped. */
+    private OnExisting onExisting() {
+        return choices.getSelectedToggle() == null
+                ? OnExisting.SKIP
+                : (OnExisting) choices.getSelectedToggle().getUserData();
+    }
+
+    private final class ItemCell extends ListCell<PlanItem> {
+        @Override
+        protected void updateItem(PlanItem item, boolean isEmpty) {
+            super.updateItem(item, isEmpty);
+            if (isEmpty || item == null) {
+                setText(null);
+                setGraphic(null);
+                return;
+            }
+            String note = switch (item.place()) {
+                case FREE -> "";
+                case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
+                case BLOCKED -> "   " + ChangeTexts.blocked(item.blocker().orElseThrow(), texts);
+            };
+            setText(item.target() + note);
+            setGraphic(new IconView(
+                    switch (item.place()) {
+                        case FREE, SAME, MERGED -> item.source().isDirectory() ? Icon.DIRECTORY : Icon.KEY;
+                        case TAKEN -> Icon.WARNING;
+                        case BLOCKED -> Icon.ERROR;
+                    }));
+        }
+    }
+}

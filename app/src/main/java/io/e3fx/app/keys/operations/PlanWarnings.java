@@ -1,0 +1,57 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.TooLargeException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Preview warnings about ranges that a plan could not read and leases that it does not preserve. */
+public final class PlanWarnings {
+
+    private static final int MAX_NAMED_RANGES = 6;
+
+    private PlanWarnings() {}
+
+    /** Why there is no plan. */
+    public static String failure(EtcdException failure, PageContext context) {
+        return failure instanceof TooLargeException tooLarge
+                ? context.texts().get("transfer.tooLarge", tooLarge.count())
+                : context.failureMessages().apply(failure);
+    }
+
+    /** The ranges that were not read; empty if there are none. */
+    public static String unreadable(Plan plan, Texts texts) {
+        return texts.join(
+                ranges("plan.unreadable.source", plan.unreadable().source(), texts),
+                ranges("plan.unreadable.target", plan.unreadable().target(), texts));
+    }
+
+    private static String ranges(String name, List<KeyRange> ranges, Texts texts) {
+        String named = ranges.stream()
+                .limit(MAX_NAMED_RANGES)
+                .map(range -> range.isSingleKey() ? texts.get("plan.unreadable.key", range) : range.toString())
+                .collect(Collectors.joining(", "));
+        return ranges.isEmpty()
+                ? ""
+                : texts.get(name, ranges.size(), ranges.size() > MAX_NAMED_RANGES ? named + ", \u2026" : named);
+    }
+
+    /** All warnings as one paragraph; empty if there are none. */
+    public static String of(Plan plan, Texts texts) {
+        int unrenewed = plan.unrenewedCount();
+        int detached = plan.detachedCount();
+        return texts.join(
+                unreadable(plan, texts),
+                unrenewed == 0
+                        ? ""
+                        : texts.get(
+                                plan.kind() == Transfer.Kind.FROM_SNAPSHOT ? "snapshot.leasesGone" : "plan.unrenewed",
+                                unrenewed),
+                detached == 0 ? "" : texts.get("plan.detached", detached));
+    }
+}

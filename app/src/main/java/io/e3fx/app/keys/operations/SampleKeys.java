@@ -1,0 +1,83 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
+import java.time.Duration;
+import java.util.List;
+
+/** Realistic sample keys for trying out the app. */
+public final class SampleKeys {
+
+    private record Sample(String key, String value, Ttl ttl) {}
+
+    private static final List<Sample> SAMPLES = List.of(
+            permanent("/config/checkout/database", """
+                            {
+                              "host": "db-1.internal",
+                              "port": 5432,
+                              "name": "checkout",
+                              "pool": {
+                                "min": 4,
+                                "max": 32,
+                                "timeoutSeconds": 5
+                              },
+                              "readReplicas": [
+                                "db-2.internal",
+                                "db-3.internal"
+                              ],
+                              "tls": true
+                            }
+                            """),
+            permanent("/config/checkout/limits", """
+                            requestsPerSecond: 250
+                            burst: 500
+                            # carts that nobody touched
+                            cartLifetime: 72h
+                            """),
+            permanent("/config/checkout/currency", "EUR"),
+            permanent("/config/search/index", """
+                            {
+                              "shards": 6,
+                              "replicas": 1,
+                              "refreshInterval": "5s",
+                              "languages": ["de", "en", "fr"]
+                            }
+                            """),
+            permanent("/config/search/log.level", "info"),
+            permanent("/config/mail/smtp", """
+                            host=smtp.internal
+                            port=587
+                            starttls=true
+                            from=shop@example.org
+                            """),
+            permanent("/flags/new-checkout", "true"),
+            permanent("/flags/dark-launch-search", "25%"),
+            permanent("/flags/maintenance", "false"),
+            permanent("/services/checkout/10.0.3.17:8080", "{\"version\": \"4.12.1\", \"zone\": \"a\"}"),
+            permanent("/services/checkout/10.0.3.18:8080", "{\"version\": \"4.12.1\", \"zone\": \"b\"}"),
+            permanent("/services/search/10.0.4.21:9200", "{\"version\": \"2.8.0\", \"zone\": \"a\"}"),
+            new Sample("/leases/leader/scheduler", "scheduler-2", Ttl.of(Duration.ofMinutes(20))),
+            new Sample("/leases/jobs/nightly-report", "worker-7", Ttl.of(Duration.ofMinutes(45))),
+            new Sample("/leases/sessions/4f9a", "{\"user\": \"anna\"}", Ttl.of(Duration.ofMinutes(5))));
+
+    private SampleKeys() {}
+
+    /** Creates the sample keys that do not exist yet, and returns how many were created. Blocks. */
+    public static int write(KeyAccess keys) {
+        int created = 0;
+        for (Sample sample : SAMPLES) {
+            created += keys.create(Key.of(sample.key()), Bytes.of(sample.value()), sample.ttl())
+                            instanceof WriteOutcome.Applied
+                    ? 1
+                    : 0;
+        }
+        return created;
+    }
+
+    private static Sample permanent(String key, String value) {
+        return new Sample(key, value, Ttl.NONE);
+    }
+}

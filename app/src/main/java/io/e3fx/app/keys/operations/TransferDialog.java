@@ -1,0 +1,272 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Transfer;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+
+/**
+ * Asks where to move or copy keys, and previews the plan before applying it. A single key whose target does not exist
+ * is transferred without a preview.
+ */
+final class TransferDialog extends RequestDialog {
+
+    /**
+     * The input of the dialog.
+     *
+     * @param activity a move, a copy or a file import
+     * @param place the initial destination: the new path for one source, or the directory for several
+     * @param isComplete whether the destination is already known, so that the plan is shown immediately
+     * @param targetCluster the name of the destination cluster, if it differs from the source
+     */
+    record Request(
+            Activity activity,
+            Transfer.Kind kind,
+            List<Key> sources,
+            Key place,
+            boolean isComplete,
+            Optional<String> targetCluster) {
+        Request {
+            sources = List.copyOf(sources);
+        }
+
+        Request(Activity activity, List<Key> sources, Key place, boolean isComplete) {
+            this(
+                    activity,
+                    activity == Activity.MOVE ? Transfer.Kind.MOVE : Transfer.Kind.COPY,
+                    sources,
+                    place,
+                    isComplete,
+                    Optional.empty());
+        }
+
+        /** Whether the destination is the new path itself rather than its directory. */
+        boolean isOne() {
+            return sources.size() == 1 && activity != Activity.FILES;
+        }
+
+        Transfer transfer(String typed, ConnectionSettings there) {
+            Key place = there.path(typed);
+            return isOne()
+                    ? Transfer.to(kind, sources.getFirst(), place)
+                    : Transfer.into(kind, sources, place, there.separator());
+        }
+    }
+
+    /** Plans a transfer. Blocks. */
+    interface PlanSource {
+        Plan plan(Transfer transfer, IntConsumer progress) throws EtcdException, InterruptedException;
+    }
+
+    private final Request request;
+    private final ConnectionSettings there;
+    private final Predicate<Key> isDirectory;
+    private final PlanSource computePlan;
+    private final Consumer<Plan> start;
+    private final PageContext context;
+    private final TextField place = new TextField();
+    private final VBox shown = new VBox();
+    private final CheckBox proceedAnyway = new CheckBox();
+    private final Latest planning;
+    private Optional<PlanPane> planned = Optional.empty();
+
+    /**
+     * Creates the dialog.
+     *
+     * @param there the destination's connection
+     * @param start receives the plan once the user accepts it
+     */
+    TransferDialog(
+            Window owner,
+            Request request,
+            ConnectionSettings there,
+            Predicate<Key> isDirectory,
+            PlanSource computePlan,
+            PageContext context,
+            Consumer<Plan> start) {
+        super(
+                owner,
+                Icon.COPY,
+                title(request, context.texts()),
+                context.texts().get("transfer.look"),
+                context.texts().get("cancel"));
+        this.request = request;
+        this.there = there;
+        this.isDirectory = isDirectory;
+        this.computePlan = computePlan;
+        this.context = context;
+        this.start = start;
+        planning = new Latest(context.background());
+        place.setId("transfer-place");
+        place.setText(request.place().toString());
+        place.setPrefColumnCount(36);
+        place.textProperty().addListener((_, _, _) -> clearPlan());
+        shown.getStyleClass().add("plan");
+        content()
+                .getChildren()
+                .addAll(
+                        sources(),
+                        field(context.texts().get(request.isOne() ? "transfer.path" : "transfer.directory"), place),
+                        shown);
+        onClosed(planning::cancel);
+    }
+
+    private static String title(Request request, Texts texts) {
+        int count = request.sources().size();
+        if (request.targetCluster().isPresent()) {
+            return texts.get(
+                    "transfer.takeOver.title", count, request.targetCluster().get());
+        }
+        return switch (request.activity()) {
+            case MOVE -> texts.get("transfer.move.title", count);
+            case FILES -> texts.get("transfer.files.title", count);
+            case COPY, COMPARE, WRITE, REQUEST, DELETE, TTL, RESTORE, UNDO, REDO ->
+                texts.get("transfer.copy.title", count);
+        };
+    }
+
+    @Override
+    protected Node firstFocus() {
+        int nameBegins = place.getText().lastIndexOf(there.separator()) + 1;
+        context.background()
+                .mailbox()
+                .post(() -> place.selectRange(nameBegins, place.getText().length()));
+        if (request.isComplete()) {
+            preview();
+        }
+        return place;
+    }
+
+    @Override
+    protected void send() {
+        if (planned.isEmpty()) {
+            preview();
+        } else if (!planned.get().plan().corrupt().isEmpty() && !proceedAnyway.isSelected()) {
+            showError(text("transfer.lost.tick"));
+        } else {
+            close();
+            planned.map(PlanPane::plan).filter(plan -> !plan.items().isEmpty()).ifPresent(start);
+        }
+    }
+
+    private Node sources() {
+        VBox lines = new VBox();
+        request.sources().stream()
+                .limit(4)
+                .forEach(source -> lines.getChildren().add(Nodes.label(source.toString(), "dialog-path")));
+        int more = request.sources().size() - 4;
+        if (more > 0) {
+            lines.getChildren().add(Nodes.label(context.texts().get("transfer.more", more), "remark"));
+        }
+        return lines;
+    }
+
+    private void clearPlan() {
+        planned = Optional.empty();
+        shown.getChildren().clear();
+        action().setText(text("transfer.look"));
+        setDestructive(false);
+        showError("");
+    }
+
+    private void preview() {
+        if (place.getText().isBlank()) {
+            showError(text("transfer.place.missing"));
+            return;
+        }
+        Transfer transfer = request.transfer(place.getText(), there);
+        Optional<Transfer.Fault> fault = transfer.fault(isDirectory);
+        if (fault.isPresent()) {
+            showError(text("transfer.fault." + fault.get()));
+            return;
+        }
+        showError("");
+        action().setDisable(true);
+        place.setDisable(true);
+        Label reading = Nodes.label(text("transfer.reading"), "remark");
+        shown.getChildren().setAll(reading);
+        planning.request(
+                () -> computePlan.plan(
+                        transfer,
+                        count -> context.background()
+                                .mailbox()
+                                .post(() -> reading.setText(context.texts().get("transfer.read", count)))),
+                this::onPlanned,
+                failure -> {
+                    endReading();
+                    showError(PlanWarnings.failure(failure, context));
+                });
+    }
+
+    private void endReading() {
+        action().setDisable(false);
+        place.setDisable(false);
+        shown.getChildren().clear();
+    }
+
+    private void onPlanned(Plan plan) {
+        endReading();
+        if (plan.isPlain()) {
+            close();
+            start.accept(plan.with(OnExisting.STOP));
+        } else {
+            show(plan);
+        }
+    }
+
+    private void show(Plan plan) {
+        PlanPane pane = new PlanPane(plan, request.activity() == Activity.FILES, context.texts());
+        planned = Optional.of(pane);
+        shown.getChildren().setAll(pane);
+        if (!plan.corrupt().isEmpty()) {
+            proceedAnyway.setText(
+                    context.texts().get("transfer.lost", plan.corrupt().size()));
+            proceedAnyway.setWrapText(true);
+            proceedAnyway.setMinHeight(CheckBox.USE_PREF_SIZE);
+            proceedAnyway.setSelected(false);
+            proceedAnyway.setId("transfer-lost");
+            shown.getChildren().add(proceedAnyway);
+        }
+        pane.onChoice(() -> {
+            KeyTally tally = pane.plan().tally();
+            action().setText(actionText(tally));
+            setDestructive(tally.isDestructive());
+        });
+        fit();
+        focus(action());
+    }
+
+    private String actionText(KeyTally tally) {
+        boolean onlyCreates = tally.counts().keySet().equals(Set.of(Effect.CREATE));
+        return onlyCreates
+                ? context.texts().get("transfer.copy.action", tally.count(Effect.CREATE))
+                : tally.planned(context.texts());
+    }
+
+    private String text(String name) {
+        return context.texts().get(name);
+    }
+}

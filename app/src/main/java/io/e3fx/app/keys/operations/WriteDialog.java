@@ -1,0 +1,277 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.ui.ChoiceNames;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.operations.WriteForm.Flag;
+import io.e3fx.app.keys.operations.WriteForm.Method;
+import io.e3fx.app.keys.operations.WriteForm.PrevExist;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** Lets the user compose a conditional write. Shows the request as a curl command, sends it, and shows the response. */
+final class WriteDialog extends RequestDialog {
+
+    private static final int MAX_SHOWN = 400;
+
+    private final Page page;
+    private final KeyAccess access;
+    private final Consumer<KeyNode> previewDelete;
+    private final ComboBox<Method> method = new ComboBox<>();
+    private final TextField key = new TextField();
+    private final TextArea value = new FormArea();
+    private final TextField ttl = new TextField();
+    private final TextField prevIndex = new TextField();
+    private final TextField prevValue = new TextField();
+    private final ComboBox<PrevExist> prevExist = new ComboBox<>();
+    private final CheckBox dir = new CheckBox("dir");
+    private final CheckBox refresh = new CheckBox();
+    private final CheckBox recursive = new CheckBox();
+    private final Label line = Nodes.paragraph("", "command-text");
+    private final Label response = Nodes.paragraph("", "write-answer");
+
+    /**
+     * Prefills the form from the displayed key.
+     *
+     * @param previewDelete handles a recursive v3 delete, which is guarded by the revision of its preview
+     */
+    WriteDialog(Page page, Key path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
+        super(
+                page.host().window(),
+                Icon.TERMINAL,
+                page.text("write.title"),
+                page.text("write.action"),
+                page.text("write.close"));
+        this.page = page;
+        this.access = access;
+        this.previewDelete = previewDelete;
+        method.getItems().setAll(Method.values());
+        method.setValue(Method.PUT);
+        method.setConverter(new ChoiceNames<>(page.context().texts(), "write.method."));
+        prevExist.getItems().setAll(PrevExist.values());
+        prevExist.setValue(PrevExist.ANY);
+        prevExist.setConverter(new ChoiceNames<>(page.context().texts(), "write.prevExist."));
+        key.setText(path.toString());
+        method.setId("write-method");
+        recursive.setId("write-recursive");
+        key.setId("write-key");
+        value.setId("write-value");
+        value.setPrefRowCount(3);
+        value.getStyleClass().add("code-input");
+        prevIndex.setId("write-prev-index");
+        prevValue.setId("write-prev-value");
+        ttl.setId("write-ttl");
+        ttl.setPromptText(text("ttl.prompt"));
+        shown.filter(node -> !node.isDirectory()).ifPresent(node -> {
+            node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
+            prevIndex.setText(Long.toString(node.modRevision()));
+        });
+        line.setId("write-line");
+        response.setId("write-answer");
+        Nodes.show(response, false);
+        VBox command = new VBox(line);
+        command.getStyleClass().addAll("command", "write-line");
+        Nodes.show(dir, page.cluster().session().has(Trait.DIRECTORIES));
+        refresh.setText(text("write.refresh"));
+        recursive.setText(text("write.recursive"));
+        HBox flags = new HBox(dir, refresh, recursive);
+        flags.getStyleClass().add("write-row");
+        content()
+                .getChildren()
+                .addAll(
+                        row(field(text("write.method"), method), field(text("new.path"), key)),
+                        field(text("new.value"), value),
+                        row(field(text("write.ttl"), ttl), field(text("write.prevExist"), prevExist)),
+                        row(field(text("write.prevIndex"), prevIndex), field(text("write.prevValue"), prevValue)),
+                        flags,
+                        command,
+                        response);
+        listen();
+        showLine();
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return key;
+    }
+
+    @Override
+    protected void send() {
+        switch (form().read()) {
+            case WriteForm.Parsed.Invalid(var fault) -> showError(text("write.fault." + fault));
+            case WriteForm.Parsed.Ready(Write.DeletePrefix tree)
+            when access.revisions().isPresent() -> preview(tree.key());
+            case WriteForm.Parsed.Ready(Write.DeletePrefix tree) ->
+                page.safeguard().confirmIfProduction(page.text("activity.DELETE", tree.key()), () -> send(tree));
+            case WriteForm.Parsed.Ready(Write write)
+            when replacesTtl(write) -> page.safeguard().beforeDetaching(List.of(write.key()), () -> send(write));
+            case WriteForm.Parsed.Ready(Write write) -> send(write);
+        }
+    }
+
+    private void preview(Key deleted) {
+        var _ = page.context()
+                .background()
+                .request(
+                        () -> access.read(deleted).node(),
+                        found -> found.ifPresentOrElse(
+                                node -> {
+                                    close();
+                                    previewDelete.accept(node);
+                                },
+                                () -> showError(page.text("problem.100", deleted))),
+                        failure -> showError(page.context().failureMessages().apply(failure)));
+    }
+
+    private static boolean replacesTtl(Write write) {
+        return (write instanceof Write.Put && !write.guard().equals(Guard.ABSENT)) || write instanceof Write.SetTtl;
+    }
+
+    private void send(Write write) {
+        action().setDisable(true);
+        page.context()
+                .background()
+                .run(
+                        () -> {
+                            WriteOutcome outcome = access.write(write);
+                            return Map.entry(outcome, ConflictText.of(access, write.guard(), outcome));
+                        },
+                        response -> showResult(response.getKey(), response.getValue()));
+    }
+
+    private void listen() {
+        method.valueProperty().subscribe(this::showLine);
+        prevExist.valueProperty().subscribe(this::showLine);
+        for (TextField field : new TextField[] {key, ttl, prevIndex, prevValue}) {
+            field.textProperty().subscribe(this::showLine);
+        }
+        value.textProperty().subscribe(this::showLine);
+        for (CheckBox flag : new CheckBox[] {dir, refresh, recursive}) {
+            flag.selectedProperty().subscribe(this::showLine);
+        }
+    }
+
+    private WriteForm form() {
+        Set<Flag> flags = EnumSet.noneOf(Flag.class);
+        if (dir.isSelected()) {
+            flags.add(Flag.DIR);
+        }
+        if (refresh.isSelected()) {
+            flags.add(Flag.REFRESH);
+        }
+        if (recursive.isSelected()) {
+            flags.add(Flag.RECURSIVE);
+        }
+        return new WriteForm(
+                method.getValue(),
+                page.cluster().session().access().path(key.getText()),
+                value.getText(),
+                ttl.getText(),
+                prevIndex.getText(),
+                prevValue.getText(),
+                prevExist.getValue(),
+                flags);
+    }
+
+    private void showLine() {
+        boolean isPut = method.getValue() == Method.PUT;
+        boolean isDelete = method.getValue() == Method.DELETE;
+        refresh.setDisable(!isPut);
+        prevExist.setDisable(!isPut);
+        recursive.setDisable(!isDelete);
+        ttl.setDisable(isDelete);
+        value.setDisable(isDelete || (isPut && (dir.isSelected() || refresh.isSelected())));
+        prevIndex.setDisable(method.getValue() == Method.POST);
+        prevValue.setDisable(method.getValue() == Method.POST);
+        dir.setDisable(method.getValue() == Method.POST);
+        line.setText(
+                switch (form().read()) {
+                    case WriteForm.Parsed.Invalid(var fault) -> text("write.fault." + fault);
+                    case WriteForm.Parsed.Ready(Write write) ->
+                        page.cluster()
+                                .apiRequests()
+                                .of(write)
+                                .map(page.cluster().requestText()::curl)
+                                .map(WriteDialog::shortened)
+                                .orElseGet(() -> text("copied.line.noRequest"));
+                });
+    }
+
+    private void showResult(WriteOutcome result, Optional<ConflictText> conflictText) {
+        action().setDisable(false);
+        showError("");
+        Nodes.show(response, result instanceof WriteOutcome.Applied);
+        switch (result) {
+            case WriteOutcome.Applied(Event event) -> response.setText(describe(event));
+            case WriteOutcome.Conflict _ ->
+                showError(conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
+            case WriteOutcome.Rejected(var problem) ->
+                showError(page.context().failureMessages().apply(problem));
+            case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
+        }
+        fit();
+    }
+
+    /** Describes the response, and updates the index field for the next conditional write. */
+    private String describe(Event event) {
+        if (!event.action().isRemoval() && !event.node().isDirectory()) {
+            prevIndex.setText(
+                    prevIndex.getText().isBlank()
+                            ? ""
+                            : Long.toString(event.node().modRevision()));
+        }
+        return page.context()
+                .texts()
+                .get(
+                        "write.done",
+                        event.action().wireName(),
+                        event.node().key(),
+                        Texts.number(event.node().modRevision()),
+                        event.prevNode()
+                                .map(before -> Texts.number(before.modRevision()))
+                                .orElse("\u2013"));
+    }
+
+    private static String shortened(String command) {
+        return command.length() > MAX_SHOWN ? command.substring(0, MAX_SHOWN) + "\u2026" : command;
+    }
+
+    private static HBox row(VBox first, VBox second) {
+        HBox row = new HBox(first, second);
+        HBox.setHgrow(second, Priority.ALWAYS);
+        HBox.setHgrow(first, Priority.SOMETIMES);
+        row.getStyleClass().add("write-row");
+        return row;
+    }
+
+    private String text(String name) {
+        return page.text(name);
+    }
+}

@@ -1,0 +1,44 @@
+package io.e3fx.app.keys.search;
+
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A key or directory that matched a search. Immutable.
+ *
+ * @param excerpt the matching part of the value on one line; empty if the value was not read
+ * @param expiration the expiration time, if the search read it
+ * @param lease the ID of the v3 lease, or 0 for none
+ */
+public record Hit(
+        Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
+
+    /** Returns the hit with its updated expiration; absent if the key was removed or no longer expires. */
+    Optional<Hit> after(Event change) {
+        return change.action().isRemoval() ? Optional.empty() : after(change.node());
+    }
+
+    /** Returns the hit with the node's expiration; absent if the key no longer expires. */
+    Optional<Hit> after(KeyNode now) {
+        Optional<Instant> end = now.expiration().or(() -> expiration.filter(_ -> now.lease() == lease));
+        return now.expires()
+                ? Optional.of(new Hit(key, isDirectory, excerpt, end, now.lease(), now.modRevision()))
+                : Optional.empty();
+    }
+
+    Hit expiring(Optional<Instant> end) {
+        return new Hit(key, isDirectory, excerpt, end, lease, modRevision);
+    }
+
+    /** Whether the key has a lease whose TTL has not been read. */
+    boolean hasUnknownTtl() {
+        return lease != 0 && expiration.isEmpty();
+    }
+
+    static Hit of(KeyNode node, String excerpt) {
+        return new Hit(node.key(), node.isDirectory(), excerpt, node.expiration(), node.lease(), node.modRevision());
+    }
+}

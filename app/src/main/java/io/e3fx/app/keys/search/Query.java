@@ -1,0 +1,157 @@
+package io.e3fx.app.keys.search;
+
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+
+/**
+ * The criteria of a cluster search, all of which must match. Immutable.
+ *
+ * @param words the pattern for names or values; absent to match any
+ * @param place whether names, values or both are searched
+ * @param separator the path separator in keys
+ * @param filter additional criteria
+ */
+record Query(Optional<TimedPattern> words, Place place, char separator, Filter filter) {
+
+    /** The parts of a key that the pattern is matched against. */
+    enum Place {
+        NAMES_AND_VALUES,
+        NAMES,
+        VALUES
+    }
+
+    /**
+     * Criteria other than the pattern. Immutable.
+     *
+     * @param maxTtl the maximum remaining TTL; absent to include keys without a TTL
+     * @param minBytes the minimum value size; 0 also matches directories
+     * @param changedAfter matches only keys modified after this revision; 0 matches all
+     */
+    record Filter(Optional<Duration> maxTtl, long minBytes, long changedAfter) {
+        /** Matches everything. */
+        static final Filter NONE = new Filter(Optional.empty(), 0, 0);
+    }
+
+    /** Matching the pattern against a name or value timed out. */
+    static final class TooSlowException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Key key;
+
+        TooSlowException(Key key) {
+            super(key.toString(), null, false, false);
+            this.key = key;
+        }
+
+        Key key() {
+            return key;
+        }
+    }
+
+    /** The maximum context before the match in an excerpt. */
+    private static final int CHARACTERS_BEFORE = 30;
+
+    /** Whether values have to be read. Since etcd 3.7, a listing without them also lacks the leases. */
+    boolean wantsValues() {
+        return wantsTime() || filter.minBytes() > 0 || (words.isPresent() && place != Place.NAMES);
+    }
+
+    /** Whether TTLs have to be read. */
+    boolean wantsTime() {
+        return filter.maxTtl().isPresent();
+    }
+
+    /**
+     * Returns a hit if the node matches.
+     *
+     * @throws TooSlowException if matching times out
+     */
+    Optional<Hit> hit(KeyNode node) {
+        boolean matchesTtl = filter.maxTtl().isEmpty()
+                || node.ttl()
+                        .filter(left -> left.compareTo(filter.maxTtl().get()) <= 0)
+                        .isPresent();
+        return matchesTtl ? hitIgnoringTtl(node) : Optional.empty();
+    }
+
+    /** Returns a hit if the node matches, ignoring the TTL criterion. */
+    Optional<Hit> hitIgnoringTtl(KeyNode node) {
+        if (node.modRevision() <= filter.changedAfter() && filter.changedAfter() > 0) {
+            return Optional.empty();
+        }
+        boolean isLarge = filter.minBytes() == 0
+                || node.value()
+                        .filter(value -> value.size() >= filter.minBytes())
+                        .isPresent();
+        if (!isLarge) {
+            return Optional.empty();
+        }
+        if (words.isEmpty() || (place != Place.VALUES && isInName(node))) {
+            return Optional.of(Hit.of(node, preview(node)));
+        }
+        if (place == Place.NAMES || node.value().isEmpty()) {
+            return Optional.empty();
+        }
+        String value = readable(node);
+        OptionalInt start = on(node, value, Query::start);
+        return start.isPresent() ? Optional.of(Hit.of(node, excerpt(value, start.getAsInt()))) : Optional.empty();
+    }
+
+    /**
+     * Matches against the full path, but the match must end in the last segment. Otherwise everything below a matching
+     * directory would match too.
+     */
+    private boolean isInName(KeyNode node) {
+        String name = node.key().bytes().text();
+        int last = name.lastIndexOf(separator, name.length() - 2) + 1;
+        return on(node, name, matcher -> {
+                    while (matcher.find()) {
+                        if (matcher.end() > last) {
+                            return OptionalInt.of(matcher.start());
+                        }
+                    }
+                    return OptionalInt.empty();
+                })
+                .isPresent();
+    }
+
+    private OptionalInt on(KeyNode node, String text, Function<Matcher, OptionalInt> work) {
+        return words.orElseThrow().on(text, work).orElseThrow(() -> new TooSlowException(node.key()));
+    }
+
+    private static OptionalInt start(Matcher matcher) {
+        return matcher.find() ? OptionalInt.of(matcher.start()) : OptionalInt.empty();
+    }
+
+    private static String preview(KeyNode node) {
+        Bytes value = node.value().orElse(Bytes.EMPTY);
+        return ByteKind.of(value) == ByteKind.GZIP ? TreeEntry.valuePreview(readable(node)) : TreeEntry.valuePreview(value);
+    }
+
+    /** Returns the text to search: the value, decoded as it is for display. */
+    private static String readable(KeyNode node) {
+        Bytes value = node.value().orElse(Bytes.EMPTY);
+        return switch (ByteKind.of(value)) {
+            case TEXT, OTHER -> value.text();
+            case ENCRYPTED -> ByteKind.summary(value).orElseThrow();
+            // Decoding is a guess, and may hide text that the bytes contain.
+            case PROTOBUF -> ByteKind.readable(value) + value.text();
+            case GZIP, KUBERNETES, KUBERNETES_JSON -> ByteKind.readable(value, node.modRevision());
+        };
+    }
+
+    private static String excerpt(String value, int start) {
+        int line = value.lastIndexOf('\n', start - 1) + 1;
+        int from = start - line > CHARACTERS_BEFORE ? start - CHARACTERS_BEFORE : line;
+        return (from > 0 ? "\u2026 " : "") + TreeEntry.valuePreview(value.substring(from));
+    }
+}

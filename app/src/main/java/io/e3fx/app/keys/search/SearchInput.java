@@ -1,0 +1,82 @@
+package io.e3fx.app.keys.search;
+
+import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.client.Key;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * The contents of the search form. Immutable.
+ *
+ * @param directory the root of the subtree to search
+ * @param words the query text; empty to match any key
+ */
+record SearchInput(
+        Key directory,
+        String words,
+        TimedPattern.Case caseRule,
+        TimedPattern.Kind kind,
+        Query.Place place,
+        Choices choices) {
+
+    /** The additional filters. Immutable. */
+    record Choices(Lifetime lifetime, Size size, Change change) {
+        static final Choices ANY = new Choices(Lifetime.ANY, Size.ANY, Change.ANY);
+    }
+
+    /** The maximum remaining TTL. */
+    enum Lifetime {
+        ANY(Optional.empty()),
+        LIMITED(Optional.of(ChronoUnit.FOREVER.getDuration())),
+        MINUTE(Optional.of(Duration.ofMinutes(1))),
+        HOUR(Optional.of(Duration.ofHours(1))),
+        DAY(Optional.of(Duration.ofDays(1)));
+
+        private final Optional<Duration> maxTtl;
+
+        Lifetime(Optional<Duration> maxTtl) {
+            this.maxTtl = maxTtl;
+        }
+    }
+
+    /** The minimum value size. */
+    enum Size {
+        ANY(0),
+        KIB_1(1 << 10),
+        KIB_10(10 << 10),
+        KIB_100(100 << 10),
+        MIB_1(1 << 20);
+
+        private final long minBytes;
+
+        Size(long minBytes) {
+            this.minBytes = minBytes;
+        }
+    }
+
+    /** When keys were changed. */
+    enum Change {
+        ANY,
+        /** Since the page of the cluster was opened. */
+        SINCE_OPENED
+    }
+
+    /**
+     * Builds the query.
+     *
+     * @param separator the path separator in keys
+     * @param openedIndex the latest index when the page was opened
+     * @throws java.util.regex.PatternSyntaxException if the regular expression is invalid
+     */
+    Query query(char separator, long openedIndex) {
+        return new Query(
+                words.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(words, caseRule, kind)),
+                place,
+                separator,
+                new Query.Filter(
+                        choices.lifetime().maxTtl,
+                        choices.size().minBytes,
+                        choices.change() == Change.ANY ? 0 : openedIndex));
+    }
+}

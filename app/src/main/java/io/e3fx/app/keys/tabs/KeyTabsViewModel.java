@@ -1,0 +1,92 @@
+package io.e3fx.app.keys.tabs;
+
+import io.e3fx.client.Key;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** The open keys and directories of one cluster. Confined to the FX thread. */
+public final class KeyTabsViewModel {
+
+    private final Supplier<Set<Key>> drafts;
+    private final ReadOnlyObjectWrapper<KeyTabs> tabs = new ReadOnlyObjectWrapper<>(KeyTabs.none());
+
+    /**
+     * Creates a model with no tabs.
+     *
+     * @param drafts the keys that have drafts, whose tabs are pinned
+     */
+    public KeyTabsViewModel(Supplier<Set<Key>> drafts) {
+        this.drafts = drafts;
+    }
+
+    public ReadOnlyObjectProperty<KeyTabs> tabsProperty() {
+        return tabs.getReadOnlyProperty();
+    }
+
+    /**
+     * Shows a key or directory in its existing tab, or else in the preview tab. The tab is pinned if the key has a
+     * draft.
+     */
+    public void show(Key path) {
+        set(tabs.get().show(path, drafts.get()::contains));
+        if (drafts.get().contains(path)) {
+            pin(path);
+        }
+    }
+
+    /** Shows a key or directory in a pinned tab. */
+    public void open(Key path) {
+        show(path);
+        pin(path);
+    }
+
+    /** Pins the key's tab, if it has one. */
+    public void pin(Key path) {
+        set(tabs.get().pin(path));
+    }
+
+    /**
+     * Reopens saved tabs. The saved active tab is shown unless the user has already navigated elsewhere.
+     *
+     * @param first the path shown when a cluster is opened; its preview tab is closed in favour of the saved one
+     */
+    public void reopen(OpenTabs before, Key first) {
+        boolean isUntouched =
+                tabs.get().tabs().stream().allMatch(tab -> tab.path().equals(first) && !tab.isPinned());
+        set(tabs.get().withRestored(before));
+        if (isUntouched && before.shown().isPresent()) {
+            show(before.shown().get());
+            close(path -> path.equals(first) && !before.paths().contains(first));
+        }
+    }
+
+    /** Closes the tabs of these paths. */
+    public void close(Predicate<Key> isClosed) {
+        set(tabs.get().close(isClosed));
+    }
+
+    /** Shows the tab to the right, or the first one after the last. */
+    public void next() {
+        tabs.get().neighbour(1).ifPresent(this::show);
+    }
+
+    /** Shows the tab to the left, or the last one before the first. */
+    public void previous() {
+        tabs.get().neighbour(-1).ifPresent(this::show);
+    }
+
+    /** The open paths, from left to right. */
+    public List<Key> paths() {
+        return tabs.get().tabs().stream().map(KeyTabs.Tab::path).toList();
+    }
+
+    private void set(KeyTabs next) {
+        if (!next.equals(tabs.get())) {
+            tabs.set(next);
+        }
+    }
+}

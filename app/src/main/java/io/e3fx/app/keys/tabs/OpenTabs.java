@@ -1,0 +1,40 @@
+package io.e3fx.app.keys.tabs;
+
+import io.e3fx.client.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The pinned tabs, saved for the next time the cluster is opened. Immutable.
+ *
+ * @param paths from left to right
+ * @param shown the active tab; absent if it is not among the paths
+ */
+public record OpenTabs(List<Key> paths, Optional<Key> shown) {
+
+    /** Each tab costs a request when the cluster is reopened, and takes space in the strip. */
+    public static final int MAX_TABS = 20;
+
+    /** Paths are stored in the settings, which are read in full before the window appears. */
+    public static final int MAX_PATH_BYTES = 1_000;
+
+    public OpenTabs {
+        paths = paths.stream()
+                .filter(path -> path.bytes().size() <= MAX_PATH_BYTES)
+                .distinct()
+                .limit(MAX_TABS)
+                .toList();
+        shown = shown.filter(paths::contains);
+    }
+
+    public static OpenTabs none() {
+        return new OpenTabs(List.of(), Optional.empty());
+    }
+
+    public OpenTabs without(Set<Key> gone) {
+        return new OpenTabs(
+                paths.stream().filter(path -> !gone.contains(path)).toList(),
+                shown.filter(path -> !gone.contains(path)));
+    }
+}

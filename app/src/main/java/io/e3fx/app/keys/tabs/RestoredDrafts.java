@@ -1,0 +1,50 @@
+package io.e3fx.app.keys.tabs;
+
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.page.Page;
+import io.e3fx.client.Key;
+import java.util.List;
+import javafx.util.Subscription;
+
+/** Restores a cluster's drafts and notifies the user. */
+public final class RestoredDrafts implements Drafts.Listener {
+
+    private final Page page;
+    private Subscription joined = Subscription.EMPTY;
+
+    public RestoredDrafts(Page page) {
+        this.page = page;
+    }
+
+    /** Restores the drafts stored under this cluster ID, and persists further edits under it. */
+    public void open(String clusterId) {
+        joined = page.context().drafts().join(clusterId, page.cluster().editor(), this);
+    }
+
+    /** Releases the drafts to another page, or leaves them stored for next time. */
+    public void close() {
+        joined.unsubscribe();
+    }
+
+    @Override
+    public void warn(Drafts.StorageError storageError) {
+        page.host()
+                .warn(
+                        switch (storageError) {
+                            case Drafts.StorageError.NotWritten(String problem) -> page.text("drafts.notKept", problem);
+                            case Drafts.StorageError.LimitExceeded(List<Key> keys) ->
+                                page.text("drafts.noRoom", keys.size(), keys.getFirst());
+                        });
+    }
+
+    @Override
+    public void restored(List<Key> keys) {
+        page.host().toast(page.text("drafts.restored", keys.size(), keys.getFirst()));
+    }
+
+    @Override
+    public void corrupt(int count) {
+        page.host()
+                .warn(page.text("drafts.damaged", count, page.context().drafts().home()));
+    }
+}

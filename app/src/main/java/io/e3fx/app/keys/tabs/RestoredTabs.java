@@ -1,0 +1,96 @@
+package io.e3fx.app.keys.tabs;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.util.Subscription;
+
+/**
+ * Reopens the saved tabs on connecting to a cluster, except those whose key no longer exists, and then saves each
+ * change to the open tabs. Confined to the FX thread.
+ */
+public final class RestoredTabs {
+
+    private final KeyTabsViewModel tabs;
+    private final KeyAccess access;
+    private final Background background;
+    private final Key first;
+    private Subscription remembering = Subscription.EMPTY;
+    private boolean isClosed;
+
+    /**
+     * Creates an instance without opening any tabs.
+     *
+     * @param first the path shown when a cluster is opened for the first time
+     */
+    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, Key first) {
+        this.first = first;
+        this.tabs = tabs;
+        this.access = access;
+        this.background = background;
+    }
+
+    /** Opens the saved tabs, then reports each change to {@code remember}. */
+    public void open(OpenTabs before, Consumer<OpenTabs> remember) {
+        var _ = background.runInterruptibly(() -> gone(before), gone -> {
+            if (isClosed) {
+                return;
+            }
+            tabs.reopen(before.without(gone), first);
+            remembering = tabs.tabsProperty().subscribe(now -> remember.accept(now.pinnedTabs()));
+        });
+    }
+
+    /** Stops saving the open tabs. */
+    public void close() {
+        isClosed = true;
+        remembering.unsubscribe();
+    }
+
+    /** Returns the paths that the cluster reports as missing. A path that cannot be read may still exist. */
+    private Set<Key> gone(OpenTabs before) throws InterruptedException {
+        Set<Key> gone = new HashSet<>();
+        for (Key path : before.paths()) {
+            if (isGone(path)) {
+                gone.add(path);
+            }
+        }
+        return gone;
+    }
+
+    private boolean isGone(Key path) throws InterruptedException {
+        try {
+            return access.list(path, new ExistenceProbe()).node().isEmpty();
+        } catch (ChildFoundException | EtcdException _) {
+            return false;
+        }
+    }
+
+    /** Aborts a listing at the first child, which proves that the directory exists. The full listing could be huge. */
+    private static final class ExistenceProbe implements Listing {
+        @Override
+        public void begin() {}
+
+        @Override
+        public void child(KeyNode child) {
+            throw new ChildFoundException();
+        }
+
+        @Override
+        public void received(long bytes) {}
+    }
+
+    private static final class ChildFoundException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        ChildFoundException() {
+            super("seen", null, false, false);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.e3fx.app.keys.tabs;
+
+import io.e3fx.client.Key;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The keys that were selected, as in a browser's history. Immutable.
+ *
+ * @param keys oldest first, at most {@link #MAX_KEYS}
+ * @param position the index of the current key; -1 before the first visit
+ */
+record VisitedKeys(List<Key> keys, int position) {
+
+    static final int MAX_KEYS = 100;
+    static final VisitedKeys NONE = new VisitedKeys(List.of(), -1);
+
+    VisitedKeys {
+        keys = List.copyOf(keys);
+    }
+
+    /** Appends a key after the current one, and drops those that were ahead. Visiting the current key changes nothing. */
+    VisitedKeys visit(Key key) {
+        if (position >= 0 && current().equals(key)) {
+            return this;
+        }
+        List<Key> next = new ArrayList<>(keys.subList(Math.max(0, position + 2 - MAX_KEYS), position + 1));
+        next.add(key);
+        return new VisitedKeys(next, next.size() - 1);
+    }
+
+    boolean canMove(int steps) {
+        return position + steps >= 0 && position + steps < keys.size();
+    }
+
+    /** Moves back for negative steps. Requires {@link #canMove}. */
+    VisitedKeys move(int steps) {
+        return new VisitedKeys(keys, position + steps);
+    }
+
+    Key current() {
+        return keys.get(position);
+    }
+}

@@ -1,0 +1,118 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The entries of one directory in display order: directories first, then keys, each sorted by name. Size and index
+ * lookups are fast even for very large directories. Immutable.
+ */
+public final class Children {
+
+    private static final Children NONE = new Children(SortedEntries.none(), SortedEntries.none());
+
+    private final SortedEntries directories;
+    private final SortedEntries keys;
+
+    private Children(SortedEntries directories, SortedEntries keys) {
+        this.directories = directories;
+        this.keys = keys;
+    }
+
+    public static Children none() {
+        return NONE;
+    }
+
+    /** Sorts the entries, whose keys must be distinct. */
+    public static Children of(Collection<TreeEntry> entries) {
+        List<TreeEntry> directories = new ArrayList<>();
+        List<TreeEntry> keys = new ArrayList<>();
+        entries.forEach(entry -> (entry.isDirectory() ? directories : keys).add(entry));
+        return new Children(SortedEntries.of(directories), SortedEntries.of(keys));
+    }
+
+    public int size() {
+        return directories.size() + keys.size();
+    }
+
+    public boolean isEmpty() {
+        return size() == 0;
+    }
+
+    public int directoryCount() {
+        return directories.size();
+    }
+
+    public int keyCount() {
+        return keys.size();
+    }
+
+    public TreeEntry get(int index) {
+        return index < directories.size() ? directories.get(index) : keys.get(index - directories.size());
+    }
+
+    public Optional<TreeEntry> find(Key key) {
+        return directories.find(key).or(() -> keys.find(key));
+    }
+
+    /** Returns the index of the entry with this full path, or a negative number if there is none. */
+    public int indexOf(Key key) {
+        int index = directories.indexOf(key);
+        if (index >= 0) {
+            return index;
+        }
+        int among = keys.indexOf(key);
+        return among < 0 ? -1 : directories.size() + among;
+    }
+
+    /** Returns a copy with the entry added, replacing any entry with the same path. */
+    Children plus(TreeEntry entry) {
+        return entry.isDirectory()
+                ? new Children(directories.plus(entry), keys.minus(entry.key()))
+                : new Children(directories.minus(entry.key()), keys.plus(entry));
+    }
+
+    Children minus(Key key) {
+        return new Children(directories.minus(key), keys.minus(key));
+    }
+
+    Children filter(Predicate<TreeEntry> isWanted) {
+        return new Children(directories.filter(isWanted), keys.filter(isWanted));
+    }
+
+    /** Returns the hidden children of the directory, which are adjacent in sort order. */
+    List<TreeEntry> hidden(Key directory) {
+        Key first = directory.child("_");
+        List<TreeEntry> hidden = new ArrayList<>();
+        directories.forEachWhile(first, TreeEntry::isHidden, hidden::add);
+        keys.forEachWhile(first, TreeEntry::isHidden, hidden::add);
+        return hidden;
+    }
+
+    /** Visits all entries in display order. */
+    public void forEach(Consumer<? super TreeEntry> action) {
+        directories.forEach(action);
+        keys.forEach(action);
+    }
+
+    /** Whether any entry has an expiration time. */
+    boolean hasExpirations() {
+        return directories.hasExpirations() || keys.hasExpirations();
+    }
+
+    /** Visits the entries that expired before the given time. */
+    void forEachExpired(long beforeMillis, Consumer<? super TreeEntry> action) {
+        directories.forEachExpired(beforeMillis, action);
+        keys.forEachExpired(beforeMillis, action);
+    }
+
+    @Override
+    public String toString() {
+        return size() + " children";
+    }
+}

@@ -1,0 +1,94 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Key;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Decides what to show under an expanded directory: its children (filtered, if a filter is set) or a placeholder row.
+ * Confined to the FX thread.
+ */
+final class DirectoryContents {
+
+    private final Key top;
+    private final Supplier<KeyTree> tree;
+    private final Filtering filtering;
+    private final DirectoryLoads loads;
+
+    /** Placeholder rows for directories that were not loaded. */
+    private final Map<Key, TreeRow> placeholders = new HashMap<>();
+
+    DirectoryContents(Key top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
+        this.top = top;
+        this.tree = tree;
+        this.filtering = filtering;
+        this.loads = loads;
+    }
+
+    /** Shows a placeholder row instead of the directory's children. */
+    void placeholder(Key directory, TreeRow placeholder) {
+        placeholders.put(directory, placeholder);
+    }
+
+    void clearPlaceholder(Key directory) {
+        placeholders.remove(directory);
+    }
+
+    void clearPlaceholders() {
+        placeholders.clear();
+    }
+
+    Set<Key> withPlaceholders() {
+        return Set.copyOf(placeholders.keySet());
+    }
+
+    /** The children of a directory that are shown; absent while they are not known. */
+    Optional<Children> shown(Key directory) {
+        Optional<Children> all = tree.get().directory(directory).map(KeyTree.Directory::children);
+        return filtering
+                .result()
+                .map(result -> result.matched().children().getOrDefault(directory, Children.none()))
+                .filter(_ -> all.isPresent())
+                .or(() -> all);
+    }
+
+    /** Returns the rows directly under the directory. */
+    TreeLines.Contents below(Key directory) {
+        Optional<Children> shown = shown(directory);
+        if (placeholders.containsKey(directory)) {
+            return new TreeLines.Contents(Children.none(), Optional.ofNullable(placeholders.get(directory)));
+        }
+        if (shown.isEmpty()) {
+            return TreeLines.Contents.of(unknown(directory));
+        }
+        if (!shown.get().isEmpty()) {
+            return TreeLines.Contents.of(shown.get());
+        }
+        boolean isEmpty = tree.get()
+                .directory(directory)
+                .map(loaded -> loaded.children().isEmpty())
+                .orElse(true);
+        return TreeLines.Contents.of(new TreeRow.Nothing(directory, isEmpty ? TreeRow.Reason.EMPTY : filteredReason()));
+    }
+
+    private TreeRow.Reason filteredReason() {
+        return filtering.result().filter(result -> result.matched().unread() > 0).isPresent()
+                ? TreeRow.Reason.FILTERED_SO_FAR
+                : TreeRow.Reason.FILTERED;
+    }
+
+    /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */
+    private TreeRow unknown(Key directory) {
+        Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
+        if (progress.isEmpty() && directory.equals(top)) {
+            return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);
+        }
+        return new TreeRow.Loading(
+                directory,
+                progress.map(DirectoryLoads.Progress::children).orElse(0),
+                progress.map(DirectoryLoads.Progress::bytes).orElse(0L));
+    }
+}

@@ -1,0 +1,205 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess.Lookup;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import javafx.util.Subscription;
+
+/**
+ * Streams directory listings in the background, a few at a time, with progress reports and cancellation. Confined to
+ * the FX thread.
+ */
+public final class DirectoryLoads {
+
+    /** Limits concurrent reads, to spare the cluster for its other clients. */
+    static final int MAX_IN_FLIGHT = 4;
+
+    /** A directory with more children is not shown: two million entries take about 400 MB. */
+    public static final int MAX_CHILDREN = 2_000_000;
+
+    private static final long PROGRESS_NANOS = 100_000_000;
+
+    record Progress(int children, long bytes) {}
+
+    /**
+     * The result of reading a directory.
+     *
+     * @param children its entries, if it was found
+     */
+    record Loaded(Lookup lookup, Children children, boolean isTooMany) {}
+
+    private final TreeSource access;
+    private final Background background;
+    private final Consumer<Key> progressed;
+    private final BiConsumer<Key, Loaded> done;
+    private final BiConsumer<Key, EtcdException> failed;
+    private final Map<Key, Progress> progress = new HashMap<>();
+    private final Map<Key, Subscription> running = new HashMap<>();
+    private final Deque<Key> waiting = new ArrayDeque<>();
+
+    /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
+    private final Set<Key> stale = new HashSet<>();
+
+    DirectoryLoads(
+            TreeSource access,
+            Background background,
+            Consumer<Key> progressed,
+            BiConsumer<Key, Loaded> done,
+            BiConsumer<Key, EtcdException> failed) {
+        this.access = access;
+        this.background = background;
+        this.progressed = progressed;
+        this.done = done;
+        this.failed = failed;
+    }
+
+    /** Puts the directory at the front of the queue. */
+    void enqueueFirst(Key directory) {
+        if (!running.containsKey(directory)) {
+            waiting.remove(directory);
+            waiting.addFirst(directory);
+            progress.put(directory, new Progress(0, 0));
+            startWaiting();
+        }
+    }
+
+    /** Puts the directories at the end of the queue. */
+    void enqueueLast(Set<Key> directories) {
+        for (Key directory : directories) {
+            if (progress.putIfAbsent(directory, new Progress(0, 0)) == null) {
+                waiting.addLast(directory);
+            }
+        }
+        startWaiting();
+    }
+
+    /** Marks the in-flight reads as stale, so that they are repeated when they finish. */
+    void markStale() {
+        stale.addAll(running.keySet());
+    }
+
+    /** Cancels and repeats the in-flight reads, which could otherwise run until their timeout. */
+    void restart() {
+        running.forEach((directory, task) -> {
+            task.unsubscribe();
+            waiting.addFirst(directory);
+        });
+        running.clear();
+        stale.clear();
+        startWaiting();
+    }
+
+    /** Cancels the read; returns false if none was queued or in flight. */
+    boolean cancel(Key directory) {
+        boolean was = progress.remove(directory) != null;
+        waiting.remove(directory);
+        stale.remove(directory);
+        Subscription task = running.remove(directory);
+        if (task != null) {
+            task.unsubscribe();
+        }
+        startWaiting();
+        return was;
+    }
+
+    void cancelAll() {
+        waiting.clear();
+        List.copyOf(progress.keySet()).forEach(this::cancel);
+    }
+
+    /** The progress of the read, if one is queued or in flight. */
+    Optional<Progress> progress(Key directory) {
+        return Optional.ofNullable(progress.get(directory));
+    }
+
+    private void startWaiting() {
+        while (running.size() < MAX_IN_FLIGHT && !waiting.isEmpty()) {
+            Key directory = waiting.removeFirst();
+            Collector collector = new Collector(directory);
+            running.put(directory, Subscription.EMPTY);
+            Subscription task = background.request(
+                    collector::read,
+                    loaded -> finished(directory, () -> done.accept(directory, loaded)),
+                    failure -> finished(directory, () -> failed.accept(directory, failure)));
+            running.computeIfPresent(directory, (_, _) -> task);
+        }
+    }
+
+    private void finished(Key directory, Runnable report) {
+        running.remove(directory);
+        if (stale.remove(directory)) {
+            waiting.addFirst(directory);
+        } else {
+            progress.remove(directory);
+            report.run();
+        }
+        startWaiting();
+    }
+
+    /** Collects the children of one directory. Confined to the thread that reads. */
+    private final class Collector implements Listing {
+        private final Key directory;
+        private List<TreeEntry> entries = new ArrayList<>();
+        private boolean isTooMany;
+        private long lastNanos = background.scheduler().nanoTime();
+
+        Collector(Key directory) {
+            this.directory = directory;
+        }
+
+        Loaded read() throws EtcdException, InterruptedException {
+            Lookup result = access.list(directory, this);
+            List<TreeEntry> all = entries;
+            entries = List.of();
+            return new Loaded(result, Children.of(all), isTooMany);
+        }
+
+        @Override
+        public void begin() {
+            entries.clear();
+            isTooMany = false;
+        }
+
+        @Override
+        public void child(KeyNode child) {
+            if (entries.size() < MAX_CHILDREN) {
+                entries.add(TreeEntry.of(child));
+            } else {
+                isTooMany = true;
+            }
+        }
+
+        @Override
+        public boolean wantsValues() {
+            return false;
+        }
+
+        @Override
+        public void received(long bytes) {
+            long now = background.scheduler().nanoTime();
+            if (now - lastNanos >= PROGRESS_NANOS) {
+                lastNanos = now;
+                Progress here = new Progress(entries.size(), bytes);
+                background.mailbox().post(() -> {
+                    if (progress.replace(directory, here) != null) {
+                        progressed.accept(directory);
+                    }
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,345 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.v2.V2Names;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.pcollections.PVector;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePVector;
+
+/**
+ * The loaded directories, kept up to date by events. An unloaded directory is known only as an entry of its parent.
+ * Hidden v2 entries (names beginning with an underscore) appear in no listing, so once discovered they are retained
+ * until they are reported missing. Immutable: every change returns a new tree.
+ */
+public final class KeyTree {
+
+    /** The number of recent events retained for replay onto a listing from a lagging member. */
+    static final int REMEMBERED_EVENTS = 1000;
+
+    /**
+     * One loaded directory.
+     *
+     * @param etcdIndex the index of the last change that it reflects
+     * @param children its known entries
+     */
+    public record Directory(long etcdIndex, Children children) {}
+
+    /**
+     * The result of applying events.
+     *
+     * @param tree the new tree
+     * @param directories the loaded directories whose children changed
+     * @param keys the keys in them that were added or updated
+     */
+    public record Step(KeyTree tree, Set<Key> directories, Set<Key> keys) {}
+
+    /** The parts of an event that the tree uses. */
+    private record Change(TreeEntry entry, boolean isRemoval) {
+        static Change of(Event event) {
+            return new Change(TreeEntry.of(event.node()), event.action().isRemoval());
+        }
+
+        Key key() {
+            return entry.key();
+        }
+
+        long modRevision() {
+            return entry.modRevision();
+        }
+    }
+
+    private final TreePMap<Key, Directory> directories;
+    private final int keyCount;
+    private final PVector<Change> recent;
+    private final boolean hasHiddenKeys;
+
+    private KeyTree(TreePMap<Key, Directory> directories, int keyCount, PVector<Change> recent, boolean hasHiddenKeys) {
+        this.hasHiddenKeys = hasHiddenKeys;
+        this.directories = directories;
+        this.keyCount = keyCount;
+        this.recent = recent;
+    }
+
+    public static KeyTree empty() {
+        return empty(true);
+    }
+
+    /** Returns an empty tree for a keyspace that may or may not hide names that begin with an underscore. */
+    static KeyTree empty(boolean hasHiddenKeys) {
+        return new KeyTree(TreePMap.empty(), 0, TreePVector.empty(), hasHiddenKeys);
+    }
+
+    /** Whether listings omit this key. */
+    public boolean isHidden(Key key) {
+        return hasHiddenKeys && V2Names.isHidden(key);
+    }
+
+    /** The directory, if it was loaded. */
+    public Optional<Directory> directory(Key key) {
+        return Optional.ofNullable(directories.get(key));
+    }
+
+    /** The paths of all loaded directories, sorted. */
+    public Set<Key> loadedDirectories() {
+        return directories.keySet();
+    }
+
+    /** Looks up the entry in its parent; absent for the root or if the parent is not loaded. */
+    public Optional<TreeEntry> entry(Key key) {
+        return directory(key.parent()).flatMap(parent -> parent.children().find(key));
+    }
+
+    /** Returns the given keys that exist in the tree, sorted by path. The root always exists. */
+    List<Key> present(Collection<Key> keys) {
+        List<Key> present = new ArrayList<>(keys.size());
+        Key parent = Key.ROOT;
+        Children children = childrenOf(parent);
+        for (Key key : keys.stream().sorted().toList()) {
+            if (!key.parent().equals(parent)) {
+                parent = key.parent();
+                children = childrenOf(parent);
+            }
+            if (key.isRoot() || children.indexOf(key) >= 0) {
+                present.add(key);
+            }
+        }
+        return present;
+    }
+
+    private Children childrenOf(Key directory) {
+        return directory(directory).map(Directory::children).orElse(Children.none());
+    }
+
+    /** The number of keys in the loaded directories, excluding subdirectories. */
+    public int keyCount() {
+        return keyCount;
+    }
+
+    /** Returns the entries that expired before the given time but are still in the tree, up to the given limit. */
+    List<TreeEntry> expired(long beforeMillis, int limit) {
+        List<TreeEntry> expired = new ArrayList<>();
+        for (Directory directory : directories.values()) {
+            directory.children().forEachExpired(beforeMillis, entry -> {
+                if (expired.size() < limit) {
+                    expired.add(entry);
+                }
+            });
+        }
+        return expired;
+    }
+
+    /** The hidden entries that are known in the directory. */
+    List<TreeEntry> hidden(Key directory) {
+        return directory(directory)
+                .filter(_ -> hasHiddenKeys)
+                .map(loaded -> loaded.children().hidden(directory))
+                .orElse(List.of());
+    }
+
+    /** Adds a directory's listing and replays any newer events onto it. */
+    public KeyTree loaded(Key key, Children listing, long etcdIndex) {
+        Draft draft = new Draft(directories, keyCount);
+        Children children = listing;
+        for (TreeEntry hidden : hidden(key)) {
+            children = children.plus(hidden);
+        }
+        draft.put(key, new Directory(etcdIndex, children));
+        for (Change change : recent) {
+            draft.apply(key, change);
+        }
+        draft.dropLost(key);
+        return draft.tree(recent);
+    }
+
+    /**
+     * Updates an entry that was read individually.
+     *
+     * @param etcdIndex the index of the read; newer events take precedence
+     */
+    public KeyTree reread(TreeEntry entry, long etcdIndex) {
+        Key parent = entry.key().parent();
+        Directory directory = directories.get(parent);
+        if (directory == null || isSuperseded(entry.key(), etcdIndex)) {
+            return this;
+        }
+        Draft draft = new Draft(directories, keyCount);
+        draft.put(
+                parent,
+                new Directory(directory.etcdIndex(), directory.children().plus(entry)));
+        if (!entry.isDirectory()) {
+            draft.forget(entry.key());
+        }
+        return draft.tree(recent);
+    }
+
+    /** Removes an entry that was found missing at the given index. */
+    public KeyTree missing(Key key, long etcdIndex) {
+        if (isSuperseded(key, etcdIndex)) {
+            return this;
+        }
+        Draft draft = new Draft(directories, keyCount);
+        draft.forget(key);
+        Directory parent = draft.directories.get(key.parent());
+        if (parent != null && !key.isRoot()) {
+            draft.put(
+                    key.parent(),
+                    new Directory(parent.etcdIndex(), parent.children().minus(key)));
+        }
+        return draft.tree(recent);
+    }
+
+    /** Discards the recent events, which are incomplete after a gap in the watch. */
+    public KeyTree afterGap() {
+        return new KeyTree(directories, keyCount, TreePVector.empty(), hasHiddenKeys);
+    }
+
+    /** Applies the event. A directory that already reflects it is unchanged. */
+    public Step apply(Event event) {
+        return apply(List.of(event));
+    }
+
+    /** Applies the events in order. */
+    public Step apply(List<Event> events) {
+        Draft draft = new Draft(directories, keyCount);
+        PVector<Change> remembered = recent;
+        Set<Key> touched = new HashSet<>();
+        Set<Key> keys = new HashSet<>();
+        for (Event event : events) {
+            Change change = Change.of(event);
+            remembered = remembered.plus(change);
+            if (remembered.size() > REMEMBERED_EVENTS) {
+                remembered = remembered.minus(0);
+            }
+            boolean isApplied = false;
+            for (Key above : change.key().ancestors()) {
+                if (draft.apply(above, change)) {
+                    touched.add(above);
+                    isApplied = true;
+                }
+            }
+            draft.dropStale(change);
+            if (isApplied && !change.isRemoval()) {
+                keys.add(change.key());
+            }
+        }
+        return new Step(draft.tree(remembered), touched, keys);
+    }
+
+    /** Whether an event after the given index affected the key or its descendants. */
+    private boolean isSuperseded(Key key, long etcdIndex) {
+        return recent.stream()
+                .anyMatch(change -> change.modRevision() > etcdIndex
+                        && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
+    }
+
+    /** A mutable working copy of the tree. Confined to one method call. */
+    private final class Draft {
+        private TreePMap<Key, Directory> directories;
+        private int keyCount;
+
+        Draft(TreePMap<Key, Directory> directories, int keyCount) {
+            this.directories = directories;
+            this.keyCount = keyCount;
+        }
+
+        KeyTree tree(PVector<Change> recent) {
+            return new KeyTree(directories, keyCount, recent, hasHiddenKeys);
+        }
+
+        void put(Key path, Directory directory) {
+            Directory before = directories.get(path);
+            keyCount += directory.children().keyCount();
+            keyCount -= before == null ? 0 : before.children().keyCount();
+            directories = directories.plus(path, directory);
+        }
+
+        /** Applies the change to a directory's children; returns false if it does not affect them. */
+        boolean apply(Key path, Change change) {
+            Directory directory = directories.get(path);
+            Key key = change.key();
+            boolean isBelow = !key.equals(path) && key.isAtOrBelow(path);
+            if (directory == null || change.modRevision() < directory.etcdIndex() || !isBelow) {
+                return false;
+            }
+            Key child = key.childOf(path);
+            boolean isDeeper = !child.equals(key);
+            Children children = directory.children();
+            Optional<TreeEntry> present = children.find(child);
+            boolean isNewer = present.map(entry -> entry.modRevision() < change.modRevision())
+                    .orElse(true);
+            boolean isThereAlready = isDeeper && present.isPresent();
+            boolean isGoneAlready = change.isRemoval() && (isDeeper || present.isEmpty());
+            if (isThereAlready || isGoneAlready || !isNewer) {
+                return false;
+            }
+            Children next;
+            if (change.isRemoval()) {
+                next = children.minus(child);
+            } else if (!isDeeper) {
+                next = children.plus(change.entry());
+            } else {
+                next = children.plus(TreeEntry.directory(child, change.modRevision()));
+            }
+            put(path, new Directory(change.modRevision(), next));
+            return true;
+        }
+
+        /** Forgets loaded directories that the event removed or replaced by a key. */
+        void dropStale(Change change) {
+            boolean directoryIsGone = change.isRemoval() || !change.entry().isDirectory();
+            Directory loaded = directories.get(change.key());
+            if (directoryIsGone && loaded != null && loaded.etcdIndex() < change.modRevision()) {
+                forget(change.key());
+            }
+        }
+
+        /** Unloads the subdirectories that are missing from the directory's new listing. */
+        void dropLost(Key key) {
+            Directory directory = directories.get(key);
+            if (directory == null) {
+                return;
+            }
+            for (Key path : List.copyOf(below(key))) {
+                boolean isChild = path.parent().equals(key);
+                boolean isKnown = isHidden(path)
+                        || directory
+                                .children()
+                                .find(path)
+                                .filter(TreeEntry::isDirectory)
+                                .isPresent();
+                if (isChild && !isKnown) {
+                    forget(path);
+                }
+            }
+        }
+
+        /** Unloads the directory and its descendants. */
+        void forget(Key key) {
+            List<Key> lost = new ArrayList<>(below(key));
+            lost.add(key);
+            for (Key path : lost) {
+                Directory directory = directories.get(path);
+                if (directory != null) {
+                    keyCount -= directory.children().keyCount();
+                    directories = directories.minus(path);
+                }
+            }
+        }
+
+        /** The loaded directories below this one. */
+        private Set<Key> below(Key key) {
+            return directories.tailMap(Key.of(key.prefix(), key.separator()), true).keySet().stream()
+                    .takeWhile(path -> path.bytes().startsWith(key.prefix()))
+                    .filter(path -> !path.equals(key))
+                    .collect(Collectors.toSet());
+        }
+    }
+}

@@ -1,0 +1,475 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyAccess.Lookup;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.util.Subscription;
+
+/**
+ * The key tree's state: loads directories on expansion, applies watch events, and tracks expansion and selection.
+ * Confined to the FX thread.
+ */
+public final class KeyTreeViewModel {
+
+    /** Notified when directories' children or keys change. */
+    public interface Listener {
+        /** Called with the directories whose children may have changed, and the keys that were added or updated. */
+        void changed(Set<Key> directories, Set<Key> keys);
+    }
+
+    /** How selecting a line affects the existing selection. */
+    public enum SelectMode {
+        /** Selects only this line. */
+        ONLY,
+        /** Adds the line to the selection, or removes it. */
+        TOGGLE,
+        /** Selects the range from the anchor to this line. */
+        EXTEND
+    }
+
+    /** With more filter matches than this, their parent directories are not expanded automatically. */
+    static final int MAX_EXPANDED_MATCHES = 1000;
+
+    /** Rows that scroll out of view within this time are not loaded. */
+    private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
+
+    private final Key top;
+    private final Function<EtcdException, String> failureMessages;
+    private final TreeSource source;
+    private final DirectoryLoads loads;
+    private final Rereads rereads;
+    private final RowPreviews previews;
+    private final Filtering filtering;
+    private final DirectoryContents contents;
+    private final ReadOnlyObjectWrapper<KeyTree> tree;
+    private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
+    private final TreeSelection selectionModel = new TreeSelection();
+    private final StringProperty filter = new SimpleStringProperty("");
+    private final ExpandedDirectories expanded = new ExpandedDirectories();
+
+    /** The directories that were loaded before the last gap in the watch, and not since. */
+    private final Set<Key> outdated = new HashSet<>();
+
+    private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
+    private final List<Listener> listeners = new ArrayList<>();
+
+    /** A tree of all keys. */
+    KeyTreeViewModel(KeyAccess access, Background background, Function<EtcdException, String> failureMessages) {
+        this(Key.ROOT, true, access, background, failureMessages);
+    }
+
+    /**
+     * Creates a tree with nothing loaded.
+     *
+     * @param top the root of the displayed subtree
+     * @param hasHiddenKeys whether listings and watches omit names that begin with an underscore
+     * @param failureMessages formats an error message
+     */
+    public KeyTreeViewModel(
+            Key top,
+            boolean hasHiddenKeys,
+            KeyAccess access,
+            Background background,
+            Function<EtcdException, String> failureMessages) {
+        tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
+        this.top = top;
+        this.failureMessages = failureMessages;
+        source = new TreeSource(access);
+        loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded, this::notLoaded);
+        rereads = new Rereads(source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
+        previews = new RowPreviews(
+                source,
+                background,
+                load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
+                directory -> reread(
+                        directory.key(), new Lookup(Optional.of(directory.asDirectory()), directory.modRevision())));
+        filtering = new Filtering(background, tree::get, this::filtered);
+        contents = new DirectoryContents(top, tree::get, filtering, loads);
+        filter.subscribe(filtering::set);
+    }
+
+    /** The root of the displayed subtree. */
+    public Key top() {
+        return top;
+    }
+
+    public ReadOnlyObjectProperty<KeyTree> treeProperty() {
+        return tree.getReadOnlyProperty();
+    }
+
+    /** Whether the loaded tree may lack changes that the watch did not deliver. */
+    public ReadOnlyObjectProperty<Freshness> freshnessProperty() {
+        return freshness.getReadOnlyProperty();
+    }
+
+    /** The visible lines. */
+    public ReadOnlyObjectProperty<TreeLines> linesProperty() {
+        return lines.getReadOnlyProperty();
+    }
+
+    /** The most recently selected path, which is shown beside the tree. */
+    public ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
+        return selectionModel.selectedProperty();
+    }
+
+    /** The whole selection and the keyboard cursor. */
+    public ReadOnlyObjectProperty<Selection> selectionProperty() {
+        return selectionModel.selectionProperty();
+    }
+
+    /** The selected keys and directories that still exist, sorted by path. */
+    public List<Key> selectedKeys() {
+        return tree.get().present(selectionModel.selectionProperty().get().keys());
+    }
+
+    /**
+     * The filter text. Only matching lines and their ancestors are shown. It matches names, or paths if it contains a
+     * slash.
+     */
+    public StringProperty filterProperty() {
+        return filter;
+    }
+
+    /** The values and TTLs of the visible rows. */
+    public RowPreviews previews() {
+        return previews;
+    }
+
+    public Filter filter() {
+        return filtering.filter();
+    }
+
+    /** Calls the listener at each change until the subscription ends. */
+    public Subscription subscribe(Listener listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /** Whether there is a directory of this name, as far as is known. */
+    public boolean isDirectory(Key path) {
+        return path.equals(top)
+                || tree.get().entry(path).map(TreeEntry::isDirectory).orElse(false);
+    }
+
+    /** The directory at this path; absent if it does not exist or is not known yet. */
+    public Optional<KeyNode> knownDirectory(Key path) {
+        Optional<TreeEntry> entry = path.equals(top)
+                ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0))
+                : tree.get().entry(path);
+        return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
+    }
+
+    public void select(Optional<Key> key) {
+        selectionModel.select(key);
+    }
+
+    /** Selects a visible line. For a placeholder row, only moves the cursor. */
+    public void selectLine(LineId id, SelectMode how) {
+        selectionModel.selectLine(id, how, lines.get());
+    }
+
+    /** Selects all entries of the directory that contains the cursor. */
+    public void selectSiblings() {
+        selectionModel.selectSiblings(top, this::shown);
+    }
+
+    /** Selects a path and expands its ancestors. Hidden entries along the path are tracked from now on. */
+    public void reveal(Key key) {
+        List<Key> above = key.ancestors().stream()
+                .filter(directory -> directory.isAtOrBelow(top))
+                .toList();
+        Stream.concat(above.stream(), Stream.of(key))
+                .filter(tree.get()::isHidden)
+                .forEach(rereads::track);
+        above.forEach(this::open);
+        select(Optional.of(key));
+    }
+
+    public boolean isOpen(Key directory) {
+        return expanded.isOpen(directory);
+    }
+
+    /** The directories whose children are visible, parents first. */
+    public List<Key> openDirectories() {
+        List<Key> open = new ArrayList<>(expanded.isOpen(top) ? List.of(top) : List.of());
+        for (int i = 0; i < open.size(); i++) {
+            open.addAll(expanded.in(open.get(i)));
+        }
+        return open;
+    }
+
+    /** Whether the children of the directory are visible: it is open, or the filter has opened it. */
+    public boolean isShownOpen(Key directory) {
+        return expanded.isShownOpen(directory);
+    }
+
+    /** Retries the failed or cancelled load that a placeholder row reports. */
+    public void retry(TreeRow placeholder) {
+        switch (placeholder) {
+            case TreeRow.Unreadable unreadable -> reload(unreadable.path());
+            case TreeRow.Nothing nothing when nothing.reason() == TreeRow.Reason.CANCELLED -> reload(nothing.path());
+            case TreeRow.Nothing _, TreeRow.Loading _, TreeRow.Node _ -> {}
+        }
+    }
+
+    /** Expands a directory, loading it if necessary. */
+    public void open(Key directory) {
+        boolean isNew = expanded.open(directory);
+        ensureLoaded(directory);
+        if (isNew) {
+            showLines();
+        }
+    }
+
+    /** Expands the directory and all its loaded descendants. */
+    public void openLoaded(Key directory) {
+        open(directory);
+        tree.get().loadedDirectories().stream()
+                .filter(path -> path.isAtOrBelow(directory))
+                .forEach(expanded::open);
+        showLines();
+    }
+
+    /** Loads a directory if necessary, without expanding it. */
+    public void ensureLoaded(Key directory) {
+        boolean isKnown = tree.get().directory(directory).isPresent()
+                || loads.progress(directory).isPresent();
+        if (!isKnown) {
+            reload(directory);
+        }
+    }
+
+    /** Collapses a directory, which stays loaded and up to date. */
+    public void close(Key directory) {
+        if (expanded.close(directory)) {
+            selectionModel.closed(directory);
+            showLines();
+        }
+    }
+
+    /** Collapses the directory and all its descendants. */
+    public void closeAll(Key directory) {
+        close(directory);
+        expanded.closeBelow(directory);
+        showLines();
+    }
+
+    /** Cancels loading a directory; returns false if it was not loading. */
+    public boolean cancel(Key directory) {
+        if (!loads.cancel(directory)) {
+            return false;
+        }
+        if (tree.get().directory(directory).isEmpty()) {
+            contents.placeholder(directory, new TreeRow.Nothing(directory, TreeRow.Reason.CANCELLED));
+        }
+        changed(Set.of(directory), Set.of());
+        return true;
+    }
+
+    /** Cancels all directory reads, because the tree is being discarded. */
+    public void cancelAll() {
+        loads.cancelAll();
+    }
+
+    public void reload(Key directory) {
+        contents.clearPlaceholder(directory);
+        loads.enqueueFirst(directory);
+        changed(Set.of(directory), Set.of());
+    }
+
+    /** Reads the visible leases again, because a new leader restarts their TTLs. */
+    public void leaderChanged() {
+        previews.invalidateLeases();
+    }
+
+    /** Reloads all loaded directories. */
+    public void reloadAll() {
+        Set<Key> directories = new HashSet<>(contents.withPlaceholders());
+        directories.addAll(tree.get().loadedDirectories());
+        directories.add(top);
+        contents.clearPlaceholders();
+        previews.invalidateAll();
+        loads.enqueueLast(directories);
+        changed(directories, Set.of());
+    }
+
+    /** Switches to another source of keys and reloads everything. */
+    public void readFrom(KeyAccess keys) {
+        source.set(keys);
+        loads.restart();
+        reloadAfterGap();
+    }
+
+    /** Reports each failed read of keys, on the thread that sent it. */
+    public void onReadFailure(Consumer<EtcdException> listener) {
+        source.onFailure(listener);
+    }
+
+    private void reloadAfterGap() {
+        tree.set(tree.get().afterGap());
+        outdated.addAll(tree.get().loadedDirectories());
+        reloadAll();
+    }
+
+    /** Refreshes entries that may have changed without an event. Call about once a second. */
+    public void tick(Instant now) {
+        rereads.tick(now);
+        previews.tick(now);
+    }
+
+    /** Applies watch updates in order, with one UI update for all their events. */
+    public void accept(List<WatchUpdate> updates) {
+        List<Event> events = new ArrayList<>();
+        for (WatchUpdate update : updates) {
+            switch (update) {
+                case WatchUpdate.Changed changed -> events.add(changed.event());
+                case WatchUpdate.Reload _ -> {
+                    events.clear();
+                    loads.markStale();
+                    reloadAfterGap();
+                }
+                case WatchUpdate.Live _ -> {
+                    loads.enqueueLast(Set.copyOf(outdated));
+                    updateFreshness();
+                }
+                case WatchUpdate.CatchingUp _, WatchUpdate.Stale _ -> {}
+            }
+        }
+        if (!events.isEmpty()) {
+            KeyTree.Step step = tree.get().apply(events);
+            tree.set(step.tree());
+            step.directories().forEach(this::closeGone);
+            changed(step.directories(), step.keys());
+            if (tree.get().directory(top).isEmpty() && !contents.withPlaceholders().contains(top)) {
+                ensureLoaded(top);
+            }
+        }
+    }
+
+    /**
+     * Applies a change that the root watch does not report: a write to a hidden key, or a TTL refresh. Events for
+     * earlier changes may still be in flight.
+     */
+    public void acceptSilent(Event event) {
+        TreeEntry entry = TreeEntry.of(event.node());
+        previews.noteTtl(event.node());
+        if (event.action().isRemoval()) {
+            tree.set(tree.get().missing(entry.key(), entry.modRevision()));
+        } else {
+            tree.set(tree.get().reread(entry, entry.modRevision()));
+            if (tree.get().isHidden(entry.key())) {
+                rereads.track(entry.key());
+            }
+        }
+        closeGone(entry.key().parent());
+        changed(Set.of(entry.key().parent()), Set.of(entry.key()));
+    }
+
+    /** The children of a directory that are shown. */
+    Optional<Children> shown(Key directory) {
+        return contents.shown(directory);
+    }
+
+    private void closeGone(Key directory) {
+        if (!directory.isAtOrBelow(top)) {
+            return;
+        }
+        expanded.closeGone(
+                directory,
+                tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()),
+                tree.get()::isHidden);
+    }
+
+    private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
+        contents.clearPlaceholder(directory);
+        outdated.remove(directory);
+        Lookup lookup = loaded.lookup();
+        if (lookup.node().isPresent() && loaded.isTooMany()) {
+            contents.placeholder(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+        } else if (lookup.node().filter(KeyNode::isDirectory).isPresent()) {
+            tree.set(tree.get().loaded(directory, loaded.children(), lookup.revision()));
+            closeGone(directory);
+            rereads.directoryLoaded(directory);
+        } else {
+            update(directory, lookup);
+        }
+        changedWithParent(directory);
+    }
+
+    private void notLoaded(Key directory, EtcdException failure) {
+        contents.clearPlaceholder(directory);
+        if (tree.get().directory(directory).isEmpty()) {
+            contents.placeholder(directory, new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
+        }
+        changedWithParent(directory);
+    }
+
+    private void changedWithParent(Key directory) {
+        changed(Set.copyOf(List.of(directory, directory.parent())), Set.of());
+    }
+
+    private void update(Key key, Lookup lookup) {
+        tree.set(lookup.node()
+                .map(node -> tree.get().reread(TreeEntry.of(node), lookup.revision()))
+                .orElseGet(() -> tree.get().missing(key, lookup.revision())));
+    }
+
+    private void reread(Key key, Lookup lookup) {
+        KeyTree before = tree.get();
+        update(key, lookup);
+        if (!before.entry(key).equals(tree.get().entry(key))) {
+            changed(Set.of(key.parent()), Set.of());
+        }
+    }
+
+    private void filtered() {
+        expanded.openForFilter(filtering
+                .result()
+                .map(Filtering.Result::matched)
+                .filter(left -> left.matches() <= MAX_EXPANDED_MATCHES)
+                .map(Filter.Matches::leading)
+                .orElse(Set.of()));
+        showLines();
+    }
+
+    private void changed(Set<Key> directories, Set<Key> keys) {
+        updateFreshness();
+        filtering.treeChanged();
+        showLines();
+        List.copyOf(listeners).forEach(listener -> listener.changed(directories, keys));
+    }
+
+    private void updateFreshness() {
+        outdated.retainAll(tree.get().loadedDirectories());
+        if (outdated.isEmpty()) {
+            freshness.set(Freshness.CURRENT);
+        } else {
+            boolean isLoading =
+                    outdated.stream().anyMatch(path -> loads.progress(path).isPresent());
+            freshness.set(isLoading ? Freshness.RELOADING : Freshness.OUTDATED);
+        }
+    }
+
+    private void showLines() {
+        lines.set(TreeLines.of(tree.get(), top, expanded.isOpen(top), contents::below, expanded::in));
+    }
+}

@@ -1,0 +1,16 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Key;
+
+/**
+ * Identifies a line of the tree while its content changes.
+ *
+ * @param isPlaceholder whether the line is the placeholder for the children of the directory {@code key}
+ */
+public record LineId(Key key, boolean isPlaceholder) {
+
+    /** The line of a key or directory. */
+    public static LineId of(Key key) {
+        return new LineId(key, false);
+    }
+}

@@ -1,0 +1,165 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess.Lookup;
+import io.e3fx.client.kv.Listing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Polls keys whose changes watches do not report: hidden keys, and keys whose TTL elapsed without an event and may have
+ * been refreshed. Confined to the FX thread.
+ */
+final class Rereads {
+
+    /** The limit on tracked hidden keys, each of which is polled every few seconds. */
+    static final int MAX_HIDDEN_KEYS = 50;
+
+    /** A hidden directory with more children is reloaded only on request. */
+    static final int MAX_HIDDEN_CHILDREN = 1000;
+
+    /** The limit on overdue keys examined per tick. */
+    private static final int MAX_OVERDUE = 1000;
+
+    /** The limit on concurrent reads of overdue keys. */
+    static final int MAX_IN_FLIGHT = 16;
+
+    /** With more overdue keys in one directory, the directory is reloaded instead of each key. */
+    static final int MAX_SINGLE_READS = 16;
+
+    /** Members remove expired keys twice a second, and their clocks differ slightly. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private static final Duration HIDDEN_INTERVAL = Duration.ofSeconds(10);
+
+    /** The polling interval for a key that is overdue but unchanged, which clock skew can cause. */
+    private static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
+
+    private final TreeSource access;
+    private final Background background;
+    private final Supplier<KeyTree> tree;
+    private final BiConsumer<Key, Lookup> done;
+    private final Consumer<Key> readDirectory;
+    private final Set<Key> hidden = new LinkedHashSet<>();
+    private final Set<Key> running = new HashSet<>();
+    private final Map<Key, Instant> nextTimes = new HashMap<>();
+    private Instant nextHidden = Instant.MIN;
+
+    /**
+     * Creates the poller for one tree.
+     *
+     * @param done receives the result of each successful read
+     * @param readDirectory reloads a whole directory
+     */
+    Rereads(
+            TreeSource access,
+            Background background,
+            Supplier<KeyTree> tree,
+            BiConsumer<Key, Lookup> done,
+            Consumer<Key> readDirectory) {
+        this.access = access;
+        this.background = background;
+        this.tree = tree;
+        this.done = done;
+        this.readDirectory = readDirectory;
+    }
+
+    /** Starts tracking a hidden key, evicting the oldest one if there are too many. */
+    void track(Key key) {
+        if (hidden.add(key) && hidden.size() > MAX_HIDDEN_KEYS) {
+            hidden.remove(hidden.iterator().next());
+        }
+        read(key);
+    }
+
+    /** Reads the directory's tracked hidden keys, which its listing omits. */
+    void directoryLoaded(Key directory) {
+        for (Key key : List.copyOf(hidden)) {
+            if (key.parent().equals(directory)) {
+                read(key);
+            }
+        }
+    }
+
+    /** Starts the reads that are due. Call about once a second. */
+    void tick(Instant now) {
+        if (!now.isBefore(nextHidden)) {
+            nextHidden = now.plus(HIDDEN_INTERVAL);
+            readHidden();
+        }
+        readOverdue(now);
+    }
+
+    private void readHidden() {
+        for (Key directory : tree.get().loadedDirectories()) {
+            int size = tree.get()
+                    .directory(directory)
+                    .map(loaded -> loaded.children().size())
+                    .orElse(0);
+            boolean isInHidden = tree.get().isHidden(directory)
+                    || directory.ancestors().stream().anyMatch(tree.get()::isHidden);
+            if (isInHidden && size <= MAX_HIDDEN_CHILDREN) {
+                readDirectory.accept(directory);
+            }
+        }
+        hidden.stream().filter(key -> tree.get().directory(key).isEmpty()).forEach(this::read);
+    }
+
+    private void readOverdue(Instant now) {
+        Map<Key, Set<Key>> due = new HashMap<>();
+        for (TreeEntry entry : tree.get().expired(now.minus(GRACE).toEpochMilli(), MAX_OVERDUE)) {
+            due.computeIfAbsent(entry.key().parent(), _ -> new LinkedHashSet<>())
+                    .add(entry.key());
+        }
+        nextTimes.values().removeIf(time -> !time.isAfter(now));
+        due.forEach((directory, keys) -> {
+            if (keys.size() > MAX_SINGLE_READS) {
+                if (nextTimes.putIfAbsent(directory, now.plus(OVERDUE_INTERVAL)) == null) {
+                    readDirectory.accept(directory);
+                }
+                return;
+            }
+            for (Key key : keys) {
+                if (running.size() < MAX_IN_FLIGHT && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
+                    read(key);
+                }
+            }
+        });
+    }
+
+    /** Whether the key's expiration has changed. If so, it is polled without backoff when the new TTL elapses. */
+    private boolean isRenewed(Key key, Lookup result) {
+        return result.node()
+                .filter(node -> !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration)))
+                .isPresent();
+    }
+
+    private void read(Key key) {
+        if (!running.add(key)) {
+            return;
+        }
+        var _ = background.request(
+                () -> access.list(key, Listing.NONE),
+                result -> {
+                    running.remove(key);
+                    if (result.node().isEmpty()) {
+                        hidden.remove(key);
+                    }
+                    if (isRenewed(key, result)) {
+                        nextTimes.remove(key);
+                    }
+                    done.accept(key, result);
+                },
+                _ -> running.remove(key));
+    }
+}

@@ -1,0 +1,236 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.util.Subscription;
+
+/**
+ * Loads the value previews and TTLs of the visible rows, which v3 listings lack. They stay outside the tree, and a preview
+ * belongs to one mod revision of its key, so a late response cannot replace what a watch has reported. Confined to the FX
+ * thread.
+ */
+public final class RowPreviews {
+
+    /**
+     * A list of rows on the screen.
+     *
+     * @param visible its visible entries; none while it is hidden
+     * @param refresh shows its rows again
+     */
+    public record Viewport(Supplier<Stream<TreeEntry>> visible, Runnable refresh) {}
+
+    /** etcd cannot truncate values or report their sizes. With one request in flight, this bounds the bytes. */
+    static final int MAX_KEYS_PER_REQUEST = 16;
+
+    /** After large values, the next request asks for fewer keys, to get about this much. */
+    private static final int TARGET_RESPONSE_BYTES = 2 << 20;
+
+    private static final int MAX_CACHED = 5_000;
+    private static final int RETRY_TICKS = 5;
+
+    private record Version(Key key, long modRevision) {
+        static Version of(TreeEntry entry) {
+            return new Version(entry.key(), entry.modRevision());
+        }
+    }
+
+    private record Batch(Map<Key, TreeEntry> entries, int largestValueBytes) {}
+
+    private final TreeSource access;
+    private final Background background;
+    private final Executor afterPause;
+    private final Consumer<TreeEntry> directoryFound;
+    private final LeaseExpirations leases;
+    private final List<Viewport> viewports = new ArrayList<>();
+    private final SequencedMap<Version, Optional<TreeEntry>> previews = new LinkedHashMap<>();
+    private List<TreeEntry> lastVisible = List.of();
+    private int batchSize = MAX_KEYS_PER_REQUEST;
+    private int ticksUntilRetry;
+    private int generation;
+    private boolean isScheduled;
+    private boolean isReading;
+
+    /**
+     * Loads nothing until a viewport is added.
+     *
+     * @param afterPause runs an action on the FX thread after a short pause, which coalesces scrolling
+     * @param directoryFound receives a listed key whose value shows that it stands for a directory
+     */
+    RowPreviews(TreeSource access, Background background, Executor afterPause, Consumer<TreeEntry> directoryFound) {
+        this.access = access;
+        this.background = background;
+        this.afterPause = afterPause;
+        this.directoryFound = directoryFound;
+        this.leases = new LeaseExpirations(access::leaseExpiration, background, this::responded);
+    }
+
+    public Subscription add(Viewport viewport) {
+        viewports.add(viewport);
+        return () -> viewports.remove(viewport);
+    }
+
+    /**
+     * Returns the entry with its cached preview and TTL. Missing parts are loaded later if the row is still visible.
+     */
+    public TreeEntry complete(TreeEntry entry) {
+        Optional<TreeEntry> preview = preview(entry);
+        long lease = lease(entry);
+        if (needsValue(entry)
+                || leases.isDue(lease)
+                || preview.filter(TreeEntry::isDirectory).isPresent()) {
+            schedule();
+        }
+        return entry.with(
+                preview.orElse(entry).valuePreview(), lease, leases.of(lease).or(entry::expiration));
+    }
+
+    /** Since etcd 3.7, a listing without values also lacks the leases. */
+    private long lease(TreeEntry entry) {
+        return entry.lease() != 0 ? entry.lease() : preview(entry).orElse(entry).lease();
+    }
+
+    /** To be called about once a second. */
+    void tick(Instant now) {
+        ticksUntilRetry = Math.max(0, ticksUntilRetry - 1);
+        leases.tick(now);
+        load();
+    }
+
+    /**
+     * Invalidates all previews and TTLs: after a snapshot restore, even the same mod revision may have a different
+     * value.
+     */
+    void invalidateAll() {
+        generation++;
+        ticksUntilRetry = 0;
+        previews.clear();
+        leases.invalidateAll();
+    }
+
+    void invalidateLeases() {
+        leases.invalidateAll();
+    }
+
+    /** Applies the TTL of a key that was read or written elsewhere to all keys on the same lease. */
+    void noteTtl(KeyNode node) {
+        if (node.lease() != 0 && node.expiration().isPresent()) {
+            leases.put(node.lease(), node.expiration());
+            viewports.forEach(viewport -> viewport.refresh().run());
+        }
+    }
+
+    private Optional<TreeEntry> preview(TreeEntry entry) {
+        return entry.lacksValue() ? previews.getOrDefault(Version.of(entry), Optional.empty()) : Optional.empty();
+    }
+
+    private boolean needsValue(TreeEntry entry) {
+        return entry.lacksValue() && ticksUntilRetry == 0 && !previews.containsKey(Version.of(entry));
+    }
+
+    private void schedule() {
+        if (!isScheduled) {
+            isScheduled = true;
+            afterPause.execute(() -> {
+                isScheduled = false;
+                load();
+            });
+        }
+    }
+
+    private List<TreeEntry> visible() {
+        return viewports.stream().flatMap(viewport -> viewport.visible().get()).toList();
+    }
+
+    private void load() {
+        List<TreeEntry> visible = visible();
+        lastVisible = visible;
+        visible.stream()
+                .flatMap(entry -> preview(entry).stream())
+                .filter(TreeEntry::isDirectory)
+                .forEach(directoryFound);
+        if (!isReading) {
+            read(visible.stream()
+                    .filter(this::needsValue)
+                    .map(Version::of)
+                    .distinct()
+                    .limit(batchSize)
+                    .toList());
+        }
+        leases.load(visible.stream().map(this::lease).toList());
+    }
+
+    private void read(List<Version> wanted) {
+        if (wanted.isEmpty()) {
+            return;
+        }
+        isReading = true;
+        int started = generation;
+        var _ = background.request(
+                () -> fetch(wanted),
+                batch -> finished(started, () -> store(wanted, batch)),
+                _ -> finished(started, () -> ticksUntilRetry = RETRY_TICKS));
+    }
+
+    private void finished(int startedGeneration, Runnable update) {
+        isReading = false;
+        if (startedGeneration == generation) {
+            update.run();
+        }
+        responded();
+    }
+
+    /** Runs in the background. */
+    private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
+        List<KeyNode> nodes = access.readAll(wanted.stream().map(Version::key).toList());
+        Map<Key, TreeEntry> entries = new HashMap<>();
+        int largest = 1;
+        for (KeyNode node : nodes) {
+            entries.put(node.key(), node.isDirectoryMarker() ? TreeEntry.marked(node) : TreeEntry.of(node));
+            largest = Math.max(largest, node.value().map(Bytes::size).orElse(0));
+        }
+        return new Batch(entries, largest);
+    }
+
+    /** A key that was deleted or changed since its row was listed stays blank until its event arrives. */
+    private void store(List<Version> wanted, Batch batch) {
+        batchSize = Math.clamp(TARGET_RESPONSE_BYTES / batch.largestValueBytes(), 1, MAX_KEYS_PER_REQUEST);
+        for (Version version : wanted) {
+            previews.putLast(
+                    version,
+                    Optional.ofNullable(batch.entries().get(version.key()))
+                            .filter(entry -> entry.modRevision() == version.modRevision()));
+        }
+        while (previews.size() > MAX_CACHED) {
+            previews.pollFirstEntry();
+        }
+    }
+
+    /** Continues at once, unless the rows have moved meanwhile. */
+    private void responded() {
+        viewports.forEach(viewport -> viewport.refresh().run());
+        if (versions(visible()).equals(versions(lastVisible))) {
+            load();
+        } else {
+            schedule();
+        }
+    }
+
+    private static List<Version> versions(List<TreeEntry> entries) {
+        return entries.stream().map(Version::of).toList();
+    }
+}

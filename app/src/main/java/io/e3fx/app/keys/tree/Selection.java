@@ -1,0 +1,84 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Key;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The tree's selection. It stores paths rather than indexes, so it is stable when lines are added or removed.
+ * Immutable.
+ *
+ * @param cursor the line with the keyboard cursor, which may be a placeholder row
+ * @param anchor the start of the range that Shift extends
+ * @param keys the selected keys and directories
+ * @param omittedCount the number of keys that were not selected because of the limit
+ */
+public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount) {
+
+    /**
+     * As many as a plan accepts, and few enough to select without a stall. For more, the user selects their directory.
+     */
+    static final int MAX_KEYS = 10_000;
+
+    public Selection {
+        keys = Collections.unmodifiableSet(keys);
+    }
+
+    static Selection none() {
+        return new Selection(Optional.empty(), Optional.empty(), Set.of(), 0);
+    }
+
+    static Selection only(Key key) {
+        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), Set.of(key), 0);
+    }
+
+    Selection withCursor(LineId id) {
+        return new Selection(Optional.of(id), anchor, keys, omittedCount);
+    }
+
+    /** Adds the key to the selection, or removes it if it is already selected. */
+    Selection toggled(Key key) {
+        Set<Key> next = new HashSet<>(keys);
+        boolean isFull = !next.remove(key) && next.size() == MAX_KEYS;
+        if (!isFull && !keys.contains(key)) {
+            next.add(key);
+        }
+        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), next, isFull ? 1 : 0);
+    }
+
+    /** Selects the range from the anchor to this line. */
+    Selection extendedTo(LineId id, TreeLines lines) {
+        int end = lines.indexOf(id);
+        int start = anchor.map(lines::indexOf).orElse(-1);
+        if (end < 0) {
+            return this;
+        }
+        if (start < 0) {
+            return id.isPlaceholder() ? withCursor(id) : only(id.key());
+        }
+        int step = start <= end ? 1 : -1;
+        int index = start;
+        Set<Key> next = new HashSet<>();
+        while (index != end + step && next.size() < MAX_KEYS) {
+            lines.keyAt(index).ifPresent(next::add);
+            index += step;
+        }
+        return new Selection(Optional.of(id), anchor, next, Math.abs(end + step - index));
+    }
+
+    /** Selects all the children without moving the cursor. */
+    Selection allOf(Children children) {
+        int count = Math.min(children.size(), MAX_KEYS);
+        Set<Key> next = HashSet.newHashSet(count);
+        for (int index = 0; index < count; index++) {
+            next.add(children.get(index).key());
+        }
+        return new Selection(cursor, anchor, next, children.size() - count);
+    }
+
+    public boolean contains(Key key) {
+        return keys.contains(key);
+    }
+}

@@ -1,0 +1,117 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.V2Names;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A key or directory in the tree. It holds only a preview of the value, so that a million entries fit in memory, and is
+ * a separate type so that it cannot be mistaken for the complete key. Immutable.
+ *
+ * @param key the full path
+ * @param valuePreview the start of the value on one line; empty for directories
+ * @param lacksValue whether the key was listed without its value
+ * @param expiration the expiration time; in the tree, absent for a leased key (see {@link LeaseExpirations})
+ * @param lease the ID of the v3 lease, or 0 for none
+ */
+public record TreeEntry(
+        Key key,
+        boolean isDirectory,
+        String valuePreview,
+        boolean lacksValue,
+        Optional<Instant> expiration,
+        long lease,
+        long modRevision,
+        long createRevision) {
+
+    /** The maximum length of a value preview. */
+    static final int MAX_PREVIEW_CHARS = 100;
+
+    public static TreeEntry of(KeyNode node) {
+        return new TreeEntry(
+                node.key(),
+                node.isDirectory(),
+                node.value().map(TreeEntry::valuePreview).orElse(""),
+                !node.isDirectory() && node.value().isEmpty(),
+                node.expiration().filter(_ -> node.lease() == 0),
+                node.lease(),
+                node.modRevision(),
+                node.createRevision());
+    }
+
+    /** Creates an entry for a directory that is only known to exist. */
+    public static TreeEntry directory(Key key, long createRevision) {
+        return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
+    }
+
+    /** The directory that a marker stands for. */
+    static TreeEntry marked(KeyNode marker) {
+        return new TreeEntry(marker.key(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
+    }
+
+    /** Whether the key has a lease whose TTL has not been read. */
+    public boolean hasUnknownTtl() {
+        return lease != 0 && expiration.isEmpty();
+    }
+
+    /** Returns a copy with the lazily loaded preview, lease and expiration. */
+    TreeEntry with(String preview, long leaseId, Optional<Instant> end) {
+        return new TreeEntry(key, isDirectory, preview, lacksValue, end, leaseId, modRevision, createRevision);
+    }
+
+    /**
+     * Converts a directory entry to a node. The remaining TTL is omitted because it depends on the time of the read.
+     */
+    KeyNode asDirectory() {
+        if (!isDirectory) {
+            throw new IllegalStateException(key + " is not a directory");
+        }
+        return new KeyNode(
+                key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modRevision, createRevision);
+    }
+
+    /** Whether the revisions are meaningful. A v3 directory is implied by its keys and has no revision of its own. */
+    public boolean hasIndexes() {
+        return createRevision > 0;
+    }
+
+    /** The display name. */
+    public String name() {
+        return key.label();
+    }
+
+    /** Whether listings omit this entry. */
+    public boolean isHidden() {
+        return V2Names.isHidden(key);
+    }
+
+    /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */
+    public static String valuePreview(Bytes value) {
+        return valuePreview(ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
+    }
+
+    /** The start of a text in one line, with each run of whitespace as one space. */
+    public static String valuePreview(String value) {
+        StringBuilder line = new StringBuilder();
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            if (Character.isWhitespace(c)) {
+                if (!line.isEmpty() && line.charAt(line.length() - 1) != ' ') {
+                    line.append(' ');
+                }
+            } else if (line.length() < MAX_PREVIEW_CHARS) {
+                line.append(c);
+            } else {
+                boolean splitsSurrogatePair = Character.isHighSurrogate(line.charAt(line.length() - 1));
+                line.setLength(line.length() - (splitsSurrogatePair ? 1 : 0));
+                return line.toString().stripTrailing() + "\u2026";
+            }
+        }
+        return line.toString().stripTrailing();
+    }
+}

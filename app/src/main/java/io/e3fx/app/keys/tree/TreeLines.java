@@ -1,0 +1,253 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+
+/**
+ * The visible lines of the tree: the top directory, and the children of each expanded directory. Lines are created on
+ * demand, so only expanded directories use memory. Looking up a line or its index takes a binary search per level.
+ * Immutable.
+ */
+public final class TreeLines {
+
+    /** The rows directly under a directory: its children, or a single placeholder. */
+    record Contents(Children children, Optional<TreeRow> placeholder) {
+        static Contents of(Children children) {
+            return new Contents(children, Optional.empty());
+        }
+
+        static Contents of(TreeRow placeholder) {
+            return new Contents(Children.none(), Optional.of(placeholder));
+        }
+    }
+
+    /**
+     * The lines under one expanded directory.
+     *
+     * @param opened its expanded subdirectories, in order
+     * @param size the number of lines, including those of the subdirectories
+     */
+    private record Section(Contents contents, List<Opened> opened, int size, int depth) {}
+
+    /**
+     * An expanded subdirectory in a section.
+     *
+     * @param index its index among the children
+     * @param start the index of its first child line within the section
+     */
+    private record Opened(int index, int start, Section section) {
+        int end() {
+            return start + section.size();
+        }
+    }
+
+    /**
+     * A line that belongs directly to a section.
+     *
+     * @param entry absent for the section's placeholder
+     */
+    private record Spot(Section section, Optional<TreeEntry> entry, boolean isOpen) {}
+
+    private final KeyTree tree;
+    private final Key top;
+    private final Optional<Section> root;
+
+    private TreeLines(KeyTree tree, Key top, Optional<Section> root) {
+        this.tree = tree;
+        this.top = top;
+        this.root = root;
+    }
+
+    /** Returns a list with only the root line. */
+    public static TreeLines none() {
+        return new TreeLines(KeyTree.empty(), Key.ROOT, Optional.empty());
+    }
+
+    /**
+     * Builds the lines for the expanded directories.
+     *
+     * @param top the directory in the first line
+     * @param contents returns the rows under an expanded directory
+     * @param openIn returns a directory's expanded children, sorted
+     */
+    static TreeLines of(
+            KeyTree tree,
+            Key top,
+            boolean isTopOpen,
+            Function<Key, Contents> contents,
+            Function<Key, Collection<Key>> openIn) {
+        return new TreeLines(tree, top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
+    }
+
+    public int size() {
+        return 1 + root.map(Section::size).orElse(0);
+    }
+
+    public TreeLine get(int index) {
+        if (index == 0) {
+            return line(TreeEntry.directory(top, 0), 0, root.isPresent());
+        }
+        Spot spot = spot(index);
+        if (spot.entry().isEmpty()) {
+            return new TreeLine(
+                    spot.section().contents().placeholder().orElseThrow(),
+                    spot.section().depth(),
+                    TreeLine.State.LEAF);
+        }
+        return line(spot.entry().get(), spot.section().depth(), spot.isOpen());
+    }
+
+    /** Returns the path at this index without building its line; absent for a placeholder. */
+    Optional<Key> keyAt(int index) {
+        return index == 0 ? Optional.of(top) : spot(index).entry().map(TreeEntry::key);
+    }
+
+    /** Locates the line at this index, which must be positive. */
+    private Spot spot(int index) {
+        Section section = root.orElseThrow(() -> new IndexOutOfBoundsException(index));
+        int left = index - 1;
+        while (true) {
+            int before = openedBefore(section, left);
+            if (before >= 0) {
+                int into = left - section.opened().get(before).start();
+                Section inner = section.opened().get(before).section();
+                if (into < inner.size()) {
+                    section = inner;
+                    left = into;
+                    continue;
+                }
+            }
+            return own(section, left, before);
+        }
+    }
+
+    /** Returns the line's index, or a negative number if it is not visible. */
+    public int indexOf(LineId id) {
+        if (id.equals(LineId.of(top))) {
+            return 0;
+        }
+        boolean isPlaceholder = id.isPlaceholder();
+        Key path = id.key();
+        if (!path.isAtOrBelow(top)) {
+            return -1;
+        }
+        List<Key> directories = new ArrayList<>(path.ancestors());
+        directories.removeIf(above -> !above.isAtOrBelow(top));
+        if (isPlaceholder) {
+            directories.add(path);
+        }
+        if (root.isEmpty()) {
+            return -1;
+        }
+        Section section = root.get();
+        int index = 1;
+        for (Key directory : directories.subList(1, directories.size())) {
+            int child = section.contents().children().indexOf(directory);
+            int opened = child < 0 ? -1 : find(section, child);
+            if (opened < 0) {
+                return -1;
+            }
+            index += section.opened().get(opened).start();
+            section = section.opened().get(opened).section();
+        }
+        if (isPlaceholder) {
+            return section.contents().placeholder().isPresent() ? index : -1;
+        }
+        int child = section.contents().children().indexOf(path);
+        return child < 0 ? -1 : index + offset(section, child);
+    }
+
+    private static Spot own(Section section, int left, int before) {
+        if (section.contents().placeholder().isPresent()) {
+            return new Spot(section, Optional.empty(), false);
+        }
+        int index = left;
+        if (before >= 0) {
+            Opened last = section.opened().get(before);
+            index = last.index() + 1 + left - last.end();
+        }
+        TreeEntry entry = section.contents().children().get(index);
+        return new Spot(section, Optional.of(entry), find(section, index) >= 0);
+    }
+
+    private TreeLine line(TreeEntry entry, int depth, boolean isOpen) {
+        OptionalInt count = tree.directory(entry.key())
+                .filter(_ -> entry.isDirectory())
+                .map(directory -> OptionalInt.of(directory.children().size()))
+                .orElse(OptionalInt.empty());
+        TreeLine.State state = TreeLine.State.LEAF;
+        if (entry.isDirectory()) {
+            state = isOpen ? TreeLine.State.OPEN : TreeLine.State.CLOSED;
+        }
+        return new TreeLine(new TreeRow.Node(entry, count), depth, state);
+    }
+
+    /** Returns the last expanded directory whose lines start at or before this index, or -1 if there is none. */
+    private static int openedBefore(Section section, int left) {
+        int low = -1;
+        int high = section.opened().size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (section.opened().get(middle).start() <= left) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** Returns the child's position among the expanded directories, or a negative number if it is not expanded. */
+    private static int find(Section section, int index) {
+        int low = 0;
+        int high = section.opened().size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int found = section.opened().get(middle).index();
+            if (found == index) {
+                return middle;
+            }
+            if (found < index) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
+    }
+
+    /** Returns the number of lines before the child's line in its section. */
+    private static int offset(Section section, int index) {
+        int found = find(section, index);
+        int before = found >= 0 ? found : -found - 1;
+        if (before == 0) {
+            return index;
+        }
+        Opened last = section.opened().get(before - 1);
+        return last.end() + index - last.index() - 1;
+    }
+
+    private static Section section(
+            Key directory, int depth, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
+        Contents own = contents.apply(directory);
+        if (own.placeholder().isPresent()) {
+            return new Section(own, List.of(), 1, depth);
+        }
+        List<Opened> opened = new ArrayList<>();
+        int inner = 0;
+        for (Key child : openIn.apply(directory)) {
+            int index = own.children().indexOf(child);
+            if (index >= 0 && index < own.children().directoryCount()) {
+                Section section = section(child, depth + 1, contents, openIn);
+                opened.add(new Opened(index, index + 1 + inner, section));
+                inner += section.size();
+            }
+        }
+        return new Section(own, List.copyOf(opened), own.children().size() + inner, depth);
+    }
+}

@@ -1,0 +1,57 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Key;
+import java.util.OptionalInt;
+
+/** The content of one line of the tree. Immutable. */
+public sealed interface TreeRow {
+
+    /** The line's identity, which is stable when its content changes. */
+    default LineId id() {
+        return new LineId(path(), !(this instanceof Node));
+    }
+
+    /** The path of the key or directory. For a placeholder row, the directory that it belongs to. */
+    Key path();
+
+    /**
+     * A key or directory.
+     *
+     * @param count the number of children of a loaded directory
+     */
+    record Node(TreeEntry entry, OptionalInt count) implements TreeRow {
+
+        @Override
+        public Key path() {
+            return entry.key();
+        }
+    }
+
+    /**
+     * A directory is being read.
+     *
+     * @param children the number of children received so far
+     * @param bytes the number of bytes received so far
+     */
+    record Loading(Key path, int children, long bytes) implements TreeRow {}
+
+    /** A directory has nothing to show. */
+    record Nothing(Key path, Reason reason) implements TreeRow {}
+
+    /** A directory could not be read. Activating the line retries. */
+    record Unreadable(Key path, String problem) implements TreeRow {}
+
+    /** Why nothing is shown. */
+    enum Reason {
+        /** There are no visible children. */
+        EMPTY,
+        /** No child matches the filter. */
+        FILTERED,
+        /** Nothing loaded matches the filter, but some directories have not been loaded. */
+        FILTERED_SO_FAR,
+        /** Loading was cancelled. Activating the line retries. */
+        CANCELLED,
+        /** There are more than {@link DirectoryLoads#MAX_CHILDREN}. */
+        TOO_MANY
+    }
+}

@@ -1,0 +1,120 @@
+package io.e3fx.app.keys.undo;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.undo.Change;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
+
+/** Localized descriptions of changes, tasks and failures. Immutable. */
+public final class ChangeTexts {
+
+    private final Texts texts;
+    private final FailureMessages failureMessages;
+
+    public ChangeTexts(Texts texts, FailureMessages failureMessages) {
+        this.texts = texts;
+        this.failureMessages = failureMessages;
+    }
+
+    /** Describes the action of a journal entry, without the path. */
+    String action(JournalEntry entry) {
+        TaskLabel.Activity activity = entry.label().activity();
+        return activity == TaskLabel.Activity.WRITE || activity == TaskLabel.Activity.REQUEST
+                ? kind(entry.items().getLast().change().kind())
+                : texts.get("activity." + activity + ".done");
+    }
+
+    String kind(Change.Kind kind) {
+        return texts.get("change." + kind);
+    }
+
+    /** Describes the undo state of an entry; empty if all its changes are simply applied. */
+    String state(JournalEntry entry) {
+        boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
+        boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED);
+        if (isUndone) {
+            return texts.get(isDone ? "changes.state.partly" : "changes.state.undone");
+        }
+        return entry.hasAny(JournalEntry.State.REFUSED) ? texts.get("changes.state.refused") : "";
+    }
+
+    /** Returns the title of a running task. */
+    public String task(TaskLabel label) {
+        return texts.get("activity." + label.activity(), label.subject());
+    }
+
+    /** Describes the planned changes of a task for a confirmation dialog. */
+    public String confirmation(TaskLabel label, KeyTally planned) {
+        return texts.get("tasks.told", task(label), texts.get("report.done", planned.planned(texts)));
+    }
+
+    /** Summarizes the result of a task. */
+    public String report(TaskReport report) {
+        int failedCount = report.failedCount();
+        return texts.join(
+                texts.get("report.done", report.applied().done(texts)),
+                failedCount == 0 ? "" : texts.get("report.left", failedCount),
+                switch (report.end()) {
+                    case COMPLETE -> "";
+                    case CANCELLED -> texts.get("report.cancelled");
+                    case STOPPED -> texts.get("report.stopped");
+                });
+    }
+
+    /** Explains why a key was left unchanged. */
+    public String describeFailure(TaskFailure failure) {
+        return switch (failure) {
+            case TaskFailure.Changed(var _, var _, var now) ->
+                texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
+            case TaskFailure.Exists _ -> texts.get("trouble.exists");
+            case TaskFailure.Blocked blocked -> blocked(blocked, texts);
+            case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
+            case TaskFailure.Expired _ -> texts.get("trouble.ranOut");
+            case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
+            case TaskFailure.Permanent _ -> texts.get("trouble.permanent");
+            case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
+            case TaskFailure.Impossible(var _, UndoRejection blocker) -> texts.get("obstacle." + blocker);
+            case TaskFailure.Failed(var _, var problem) -> failureMessages.apply(problem);
+            case TaskFailure.Unknown _ ->
+                failureMessages.apply(new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, ""));
+        };
+    }
+
+    /** Explains why a plan excludes a key. */
+    public static String blocked(TaskFailure.Blocked blocked, Texts texts) {
+        return texts.get("blocked." + blocked.reason(), blocked.cause().toString());
+    }
+
+    static Icon icon(JournalEntry entry) {
+        return switch (entry.label().activity()) {
+            case WRITE, REQUEST -> icon(entry.items().getLast().change().kind());
+            case DELETE -> Icon.DELETE;
+            case TTL -> Icon.CLOCK;
+            case RESTORE -> Icon.HISTORY;
+            case MOVE, COPY, COMPARE, FILES, UNDO, REDO -> Icon.COPY;
+        };
+    }
+
+    static Icon icon(Change.Kind kind) {
+        return switch (kind) {
+            case KEY_CREATED -> Icon.ADD_KEY;
+            case DIRECTORY_CREATED -> Icon.ADD_DIRECTORY;
+            case VALUE_CHANGED -> Icon.EDIT;
+            case TIME_CHANGED -> Icon.CLOCK;
+            case KEY_DELETED, DIRECTORY_DELETED -> Icon.DELETE;
+            case UNANSWERED -> Icon.WARNING;
+        };
+    }
+
+    String get(String name, Object... arguments) {
+        return texts.get(name, arguments);
+    }
+}

@@ -1,0 +1,148 @@
+package io.e3fx.app.keys.undo;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.JournalHolder;
+import io.e3fx.keyspace.undo.JournalLimits;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.keyspace.undo.OwnWrites;
+import io.e3fx.keyspace.undo.UndoRun;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.transport.Scheduler;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/**
+ * Tracks the changes made in this app, and undoes and redoes them. All features write keys through {@link #keys()}.
+ * Confined to the FX thread.
+ */
+public final class ChangesViewModel {
+
+    /** The confirmations and notifications of undo and redo. */
+    public interface Prompts {
+        /** Warns that the values to restore have lost their non-UTF-8 bytes, and proceeds only if the user confirms. */
+        void confirmLostBytes(List<Key> keys, Runnable proceed);
+
+        /** Confirms an undo or redo, or proceeds immediately if no confirmation is needed. */
+        default void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
+            proceed.run();
+        }
+
+        /** Reports the result of an undo or redo. */
+        void showResult(Direction direction, JournalEntry entry, TaskReport report);
+
+        /** Reports that too many tasks are running. */
+        void showBusy();
+
+        /** Reports that there is nothing to undo or redo. */
+        void showNothingToDo(Direction direction);
+    }
+
+    private final Background background;
+    private final TasksViewModel tasks;
+    private final JournalHolder journalHolder;
+    private final JournaledKeys keys;
+    private final OwnWrites own = new OwnWrites();
+    private final AtomicBoolean isPosted = new AtomicBoolean();
+    private final ReadOnlyObjectWrapper<Journal> journal;
+    private boolean isRunning;
+
+    /**
+     * Creates a model with an empty journal.
+     *
+     * @param tasks runs undo and redo
+     * @param silent receives, on the FX thread, the changes that watches do not report
+     */
+    public ChangesViewModel(
+            KeyAccess cluster,
+            TasksViewModel tasks,
+            Background background,
+            Scheduler clock,
+            Consumer<? super Event> silent) {
+        this.background = background;
+        this.tasks = tasks;
+        JournalLimits limits = JournalLimits.defaults();
+        journalHolder = new JournalHolder(limits, this::changed);
+        journal = new ReadOnlyObjectWrapper<>(journalHolder.journal());
+        keys = new JournaledKeys(
+                cluster, journalHolder, limits, clock, event -> background.mailbox().post(() -> silent.accept(event)), own);
+    }
+
+    /** Returns access to the cluster's keys that records every write in the journal. */
+    public JournaledKeys keys() {
+        return keys;
+    }
+
+    public ReadOnlyObjectProperty<Journal> journalProperty() {
+        return journal.getReadOnlyProperty();
+    }
+
+    /**
+     * Returns the activity of this app that changed the key at the given revision; absent for another client's change.
+     */
+    public Optional<TaskLabel.Activity> ownActivity(Key key, long modRevision) {
+        return own.activity(key, modRevision);
+    }
+
+    /** Undoes the latest change, or redoes the most recently undone one. */
+    public void undoOrRedoNext(Direction direction, Prompts prompts) {
+        Journal now = journalHolder.journal();
+        Optional<JournalEntry> next = direction == Direction.UNDO ? now.nextUndo() : now.nextRedo();
+        next.ifPresentOrElse(entry -> undoOrRedo(entry.number(), direction, prompts), () -> prompts.showNothingToDo(direction));
+    }
+
+    /** Undoes or redoes an entry. Does nothing while another undo or redo is running. */
+    public void undoOrRedo(long number, Direction direction, Prompts prompts) {
+        Optional<JournalEntry> entry = journalHolder.journal().entry(number);
+        if (!isRunning && entry.isPresent()) {
+            prompts.confirm(direction, entry.get(), () -> undoOrRedo(entry.get(), direction, prompts));
+        }
+    }
+
+    private void undoOrRedo(JournalEntry entry, Direction direction, Prompts prompts) {
+        if (isRunning) {
+            return;
+        }
+        List<Key> corrupt = UndoRun.corrupt(entry, direction);
+        if (corrupt.isEmpty()) {
+            start(entry, direction, prompts);
+        } else {
+            prompts.confirmLostBytes(corrupt, () -> start(entry, direction, prompts));
+        }
+    }
+
+    private void start(JournalEntry entry, Direction direction, Prompts prompts) {
+        TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
+        isRunning = true;
+        boolean isStarted = tasks.start(
+                new TaskLabel(activity, entry.label().subject()),
+                monitor -> new UndoRun(keys.withRetries(monitor::isCancelled), entry, direction).run(monitor),
+                report -> {
+                    isRunning = false;
+                    prompts.showResult(direction, entry, report);
+                });
+        if (!isStarted) {
+            isRunning = false;
+            prompts.showBusy();
+        }
+    }
+
+    private void changed() {
+        if (isPosted.compareAndSet(false, true)) {
+            background.mailbox().post(() -> {
+                isPosted.set(false);
+                journal.set(journalHolder.journal());
+            });
+        }
+    }
+}

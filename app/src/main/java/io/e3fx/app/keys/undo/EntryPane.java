@@ -1,0 +1,217 @@
+package io.e3fx.app.keys.undo;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.copyas.RequestText.Program;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.undo.Change;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Write;
+import io.e3fx.text.Durations;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** Lists the changes of a journal entry, and shows the values before and after the selected change. */
+public final class EntryPane extends VBox implements AutoCloseable {
+
+    /** Callbacks to the enclosing window. */
+    public interface Actions {
+        /** Reveals the key in the main window. */
+        void open(Key path);
+
+        /** Puts a value on the clipboard. */
+        void copyValue(Bytes value);
+
+        /** Copies a request to the clipboard as a command line for the given program. */
+        void copyAs(Write request, Program program);
+    }
+
+    /** Longer values are truncated, because they would make the pane slow. */
+    private static final int SHOWN_CHARACTERS = 20_000;
+
+    private final ChangeTexts texts;
+    private final Actions actions;
+    private final ListView<JournalEntry.Item> items = new ListView<>();
+    private final MenuButton copyAs;
+    private final ToggleButton compare = new ToggleButton();
+    private final ComparisonView comparison;
+    private final Side before;
+    private final Side after;
+    private final HBox sides;
+    private Optional<JournalEntry> shown = Optional.empty();
+
+    EntryPane(ChangeTexts texts, Actions actions, ComparisonView comparison) {
+        this.texts = texts;
+        this.actions = actions;
+        this.comparison = comparison;
+        getStyleClass().add("entry-pane");
+        setMinWidth(260);
+        items.setId("changes-items");
+        items.setAccessibleText(texts.get("changes.items.accessible"));
+        items.setCellFactory(_ -> new ItemCell());
+        items.setPrefHeight(110);
+        items.setMinHeight(60);
+        before = new Side("changes.before");
+        after = new Side("changes.after");
+        sides = new HBox(before, after);
+        sides.getStyleClass().add("entry-sides");
+        VBox.setVgrow(sides, Priority.ALWAYS);
+        copyAs = new MenuButton(texts.get("changes.copyAs"));
+        copyAs.setId("changes-copy-as");
+        copyAs.getStyleClass().add(Styles.SMALL);
+        for (Program program : Program.values()) {
+            MenuItem choice = new MenuItem(texts.get("changes.copyAs." + program));
+            choice.setOnAction(_ -> item().flatMap(item -> item.change().request())
+                    .ifPresent(request -> actions.copyAs(request, program)));
+            copyAs.getItems().add(choice);
+        }
+        compare.setText(texts.get("changes.compare"));
+        compare.setId("changes-compare");
+        compare.setMnemonicParsing(false);
+        compare.getStyleClass().add(Styles.SMALL);
+        compare.setOnAction(_ -> showItem());
+        VBox.setVgrow(comparison, Priority.ALWAYS);
+        HBox footer = new HBox(compare, Nodes.spacer(), copyAs);
+        footer.getStyleClass().add("entry-foot");
+        getChildren().addAll(items, sides, comparison, footer);
+        items.getSelectionModel().selectedItemProperty().subscribe(_ -> showItem());
+    }
+
+    void show(Optional<JournalEntry> entry) {
+        int selected = items.getSelectionModel().getSelectedIndex();
+        boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
+        shown = entry;
+        entry.ifPresentOrElse(
+                now -> items.getItems().setAll(now.items()),
+                () -> items.getItems().clear());
+        Nodes.show(items, entry.filter(now -> now.items().size() > 1).isPresent());
+        items.getSelectionModel().select(isSame && selected >= 0 ? selected : 0);
+        showItem();
+    }
+
+    /** Reveals the selected key in the main window. */
+    void openKey() {
+        item().ifPresent(item -> actions.open(item.change().key()));
+    }
+
+    private Optional<JournalEntry.Item> item() {
+        return Optional.ofNullable(items.getSelectionModel().getSelectedItem())
+                .or(() -> shown.map(entry -> entry.items().getFirst()));
+    }
+
+    private void showItem() {
+        Optional<Change> change = item().map(JournalEntry.Item::change);
+        copyAs.setDisable(change.flatMap(Change::request).isEmpty());
+        before.show(change.flatMap(Change::before));
+        after.show(change.flatMap(Change::after));
+        boolean hasValues =
+                change.flatMap(Change::before).flatMap(KeyNode::value).isPresent()
+                        && change.flatMap(Change::after).flatMap(KeyNode::value).isPresent();
+        compare.setDisable(!hasValues);
+        boolean isCompared = hasValues && compare.isSelected();
+        Nodes.show(comparison, isCompared);
+        Nodes.show(sides, !isCompared);
+        if (isCompared) {
+            comparison.show(texts.get("changes.compare.title"), before.whole, after.whole);
+        }
+    }
+
+    @Override
+    public void close() {
+        comparison.close();
+    }
+
+    /** Shows the value and TTL of the key before or after the change. */
+    private final class Side extends VBox {
+        private final Label facts = Nodes.label("", "footer-text");
+        private final TextArea value = new FormArea();
+        private final Button copy;
+        private Bytes whole = Bytes.EMPTY;
+
+        Side(String name) {
+            value.setEditable(false);
+            value.setWrapText(true);
+            value.getStyleClass().add("code-input");
+            value.setAccessibleText(texts.get(name));
+            value.setPrefRowCount(3);
+            VBox.setVgrow(value, Priority.ALWAYS);
+            HBox.setHgrow(this, Priority.ALWAYS);
+            copy = Nodes.iconButton(
+                    Icon.COPY,
+                    texts.get("changes.copy", texts.get(name)),
+                    () -> actions.copyValue(whole),
+                    Styles.SMALL);
+            Label title = Nodes.label(texts.get(name), "section-title");
+            title.setMinWidth(Label.USE_PREF_SIZE);
+            HBox head = new HBox(title, facts, Nodes.spacer(), copy);
+            head.setAlignment(Pos.CENTER_LEFT);
+            head.getStyleClass().add("entry-head");
+            setMinWidth(120);
+            setPrefWidth(200);
+            getChildren().addAll(head, value);
+        }
+
+        void show(Optional<KeyNode> node) {
+            whole = node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
+            facts.setText(facts(node));
+            String readable = ByteKind.readable(whole);
+            value.setText(
+                    readable.length() > SHOWN_CHARACTERS
+                            ? readable.substring(0, SHOWN_CHARACTERS) + "\u2026"
+                            : readable);
+            copy.setDisable(node.flatMap(KeyNode::value).isEmpty());
+        }
+
+        private String facts(Optional<KeyNode> node) {
+            if (node.isEmpty()) {
+                return texts.get("changes.nothing");
+            }
+            KeyNode there = node.get();
+            String what = there.isDirectory()
+                    ? texts.get("details.directory")
+                    : texts.get("changes.index", Texts.number(there.modRevision()));
+            return there.ttl()
+                    .map(ttl -> what + ", " + texts.get("changes.ttl", Durations.text(ttl)))
+                    .orElse(what);
+        }
+    }
+
+    private final class ItemCell extends ListCell<JournalEntry.Item> {
+        @Override
+        protected void updateItem(JournalEntry.Item item, boolean isEmpty) {
+            super.updateItem(item, isEmpty);
+            if (isEmpty || item == null) {
+                setText(null);
+                setGraphic(null);
+                return;
+            }
+            Change change = item.change();
+            String state = switch (item.state()) {
+                case DONE -> "";
+                case UNDONE -> ", " + texts.get("changes.state.undone");
+                case REFUSED -> ", " + texts.get("changes.state.refused");
+            };
+            setText(change.key() + "   " + texts.kind(change.kind()) + state);
+            setGraphic(new IconView(ChangeTexts.icon(change.kind())));
+        }
+    }
+}

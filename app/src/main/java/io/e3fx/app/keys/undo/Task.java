@@ -1,0 +1,33 @@
+package io.e3fx.app.keys.undo;
+
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import java.time.Instant;
+
+/**
+ * A running or finished operation on many keys. Immutable.
+ *
+ * @param number increases with each task
+ */
+public record Task(long number, TaskLabel label, Instant startedAt, State state) {
+
+    public sealed interface State {
+        /**
+         * The task is in progress.
+         *
+         * @param totalCount the total number of steps; 0 while unknown
+         * @param isCancelling whether cancellation was requested
+         */
+        record Running(int doneCount, int totalCount, boolean isCancelling) implements State {}
+
+        record Finished(TaskReport report, Instant at) implements State {}
+    }
+
+    public boolean isRunning() {
+        return state instanceof State.Running;
+    }
+
+    Task with(State next) {
+        return new Task(number, label, startedAt, next);
+    }
+}

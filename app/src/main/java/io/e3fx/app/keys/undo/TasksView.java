@@ -1,0 +1,189 @@
+package io.e3fx.app.keys.undo;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
+import java.util.Optional;
+import javafx.collections.ListChangeListener;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.control.SplitPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** Lists tasks with their progress and failures. */
+public final class TasksView extends BorderPane implements AutoCloseable {
+
+    private final TasksViewModel model;
+    private final ChangeTexts texts;
+    private final ListView<Task> tasks;
+    private final ListView<TaskFailure> failures = new ListView<>();
+    private final Label outcome = Nodes.paragraph("", "footer-text");
+    private final Button clear;
+    private final EmptyState empty = new EmptyState();
+    private final Subscriptions subscriptions = new Subscriptions();
+    private long newest;
+    private long selectedNumber;
+
+    public TasksView(TasksViewModel model, ChangeTexts texts) {
+        this.model = model;
+        this.texts = texts;
+        getStyleClass().add("tasks");
+        tasks = new ListView<>(model.tasks());
+        tasks.setId("tasks-list");
+        tasks.setAccessibleText(texts.get("tasks.accessible"));
+        tasks.setCellFactory(_ -> new TaskCell());
+        tasks.setOnKeyPressed(press -> {
+            if (Shortcuts.isDelete(press) || press.getCode() == KeyCode.ESCAPE) {
+                selected().filter(Task::isRunning).ifPresent(task -> model.cancel(task.number()));
+            }
+        });
+        failures.setId("tasks-troubles");
+        failures.setAccessibleText(texts.get("tasks.troubles.accessible"));
+        failures.setCellFactory(_ -> new FailureCell());
+        outcome.getStyleClass().add("task-outcome");
+        VBox report = new VBox(outcome, failures);
+        report.setMinWidth(240);
+        VBox.setVgrow(failures, Priority.ALWAYS);
+        SplitPane split = new SplitPane(tasks, report);
+        split.setDividerPositions(0.5);
+        setMinHeight(0);
+        clear = Nodes.button(Icon.CLOSE, texts.get("tasks.clear"), model::clearFinished, Styles.SMALL);
+        clear.setId("tasks-clear");
+        HBox bar = new HBox(Nodes.spacer(), clear);
+        bar.getStyleClass().add("tool-head");
+        empty.display(Icon.CHECK, texts.get("tasks.empty.title"), texts.get("tasks.empty.sentence"));
+        setTop(bar);
+        setCenter(new StackPane(split, empty));
+        subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
+        // Notified after the list's selection model, which keeps the selection on the same task.
+        ListChangeListener<Task> listener = _ -> changed();
+        model.tasks().addListener(listener);
+        subscriptions.add(() -> model.tasks().removeListener(listener));
+        changed();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    /** The selection follows the newest task unless the user has selected an older one. */
+    private void changed() {
+        Nodes.show(empty, model.tasks().isEmpty());
+        clear.setDisable(model.tasks().stream().allMatch(Task::isRunning));
+        long newestNow =
+                model.tasks().stream().mapToLong(Task::number).findFirst().orElse(0);
+        long wanted = selectedNumber == newest ? newestNow : selectedNumber;
+        newest = newestNow;
+        if (selected().isEmpty() || selected().get().number() != wanted) {
+            model.tasks().stream()
+                    .filter(task -> task.number() == wanted)
+                    .findFirst()
+                    .ifPresentOrElse(tasks.getSelectionModel()::select, tasks.getSelectionModel()::selectFirst);
+        }
+        showReport();
+    }
+
+    private Optional<Task> selected() {
+        return Optional.ofNullable(tasks.getSelectionModel().getSelectedItem());
+    }
+
+    private void showReport() {
+        Optional<Task> task = selected();
+        selectedNumber = task.map(Task::number).orElse(selectedNumber);
+        Optional<TaskReport> report = task.map(Task::state)
+                .filter(Task.State.Finished.class::isInstance)
+                .map(state -> ((Task.State.Finished) state).report());
+        outcome.setText(report.map(texts::report).orElse(task.isPresent() ? texts.get("tasks.working") : ""));
+        if (!report.map(TaskReport::failures).equals(Optional.of(failures.getItems()))) {
+            failures.getItems().setAll(report.map(TaskReport::failures).orElse(java.util.List.of()));
+        }
+        Nodes.show(failures, !failures.getItems().isEmpty());
+    }
+
+    /** Shows the title and progress of a task, with a cancel button. */
+    private final class TaskCell extends ListCell<Task> {
+        private final StackPane picture = new StackPane();
+        private final Label title = Nodes.label("", "task-title");
+        private final Label state = Nodes.label("", "footer-text");
+        private final ProgressBar progress = new ProgressBar();
+        private final Button cancel;
+        private final HBox line;
+
+        TaskCell() {
+            setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+            progress.setMaxWidth(Double.MAX_VALUE);
+            cancel = Nodes.iconButton(Icon.STOP, texts.get("tasks.cancel"), this::cancel, Styles.SMALL);
+            VBox text = new VBox(title, progress, state);
+            text.getStyleClass().add("task-text");
+            text.setMinWidth(0);
+            HBox.setHgrow(text, Priority.ALWAYS);
+            line = new HBox(picture, text, cancel);
+            line.setAlignment(Pos.CENTER_LEFT);
+            line.getStyleClass().add("task-line");
+            setPrefWidth(0);
+        }
+
+        private void cancel() {
+            if (getItem() != null) {
+                model.cancel(getItem().number());
+            }
+        }
+
+        @Override
+        protected void updateItem(Task task, boolean isEmpty) {
+            super.updateItem(task, isEmpty);
+            if (isEmpty || task == null) {
+                setGraphic(null);
+                return;
+            }
+            title.setText(texts.task(task.label()));
+            Nodes.show(progress, task.isRunning());
+            Nodes.show(cancel, task.isRunning());
+            switch (task.state()) {
+                case Task.State.Running(int done, int total, boolean isCancelling) -> {
+                    progress.setProgress(total == 0 ? ProgressBar.INDETERMINATE_PROGRESS : (double) done / total);
+                    state.setText(isCancelling ? texts.get("tasks.ending") : texts.get("tasks.progress", done, total));
+                    cancel.setDisable(isCancelling);
+                    picture.getChildren().setAll(new IconView(Icon.STARTING));
+                }
+                case Task.State.Finished(TaskReport report, var _) -> {
+                    state.setText(texts.report(report));
+                    picture.getChildren().setAll(new IconView(report.isAllDone() ? Icon.CHECK : Icon.WARNING));
+                }
+            }
+            setText(title.getText() + ", " + state.getText());
+            setGraphic(line);
+        }
+    }
+
+    /** Shows a failed key and the reason. */
+    private final class FailureCell extends ListCell<TaskFailure> {
+        FailureCell() {
+            setWrapText(true);
+            setPrefWidth(0);
+        }
+
+        @Override
+        protected void updateItem(TaskFailure failure, boolean isEmpty) {
+            super.updateItem(failure, isEmpty);
+            setText(isEmpty || failure == null ? null : failure.key() + "\n" + texts.describeFailure(failure));
+        }
+    }
+}

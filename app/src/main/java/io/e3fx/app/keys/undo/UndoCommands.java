@@ -1,0 +1,100 @@
+package io.e3fx.app.keys.undo;
+
+import io.e3fx.app.page.Page;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.keyspace.undo.UndoRun;
+import io.e3fx.client.Key;
+import java.util.List;
+
+/** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
+public final class UndoCommands implements ChangesViewModel.Prompts {
+
+    private final Page page;
+    private final ChangesViewModel changes;
+    private final ChangeTexts texts;
+
+    public UndoCommands(Page page, ChangesViewModel changes) {
+        this.page = page;
+        this.changes = changes;
+        texts = new ChangeTexts(page.context().texts(), page.context().failureMessages());
+    }
+
+    /** Undoes or redoes the journal entry with the given number. */
+    public void undoOrRedo(long number, Direction direction) {
+        changes.undoOrRedo(number, direction, this);
+    }
+
+    /** Undoes the latest change, or redoes the most recently undone one. */
+    void undoOrRedoNext(Direction direction) {
+        changes.undoOrRedoNext(direction, this);
+    }
+
+    @Override
+    public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
+        new LostBytesDialog(page.host().window(), corrupt, page.context().texts(), proceed).show();
+    }
+
+    @Override
+    public void confirm(Direction direction, JournalEntry entry, Runnable proceed) {
+        Activity activity = direction == Direction.UNDO ? Activity.UNDO : Activity.REDO;
+        if (!page.safeguard().mayWrite()) {
+            return;
+        }
+        if (entry.single().isPresent()) {
+            proceed.run();
+        } else {
+            page.safeguard()
+                    .confirmIfProduction(
+                            texts.confirmation(
+                                    new TaskLabel(activity, texts.task(entry.label())),
+                                    UndoRun.tally(entry, direction)),
+                            proceed);
+        }
+    }
+
+    @Override
+    public void showResult(Direction direction, JournalEntry entry, TaskReport report) {
+        String subject = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
+        if (report.isAllDone()) {
+            String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
+            page.host().toast(entry.single().isPresent() ? done : page.text("tasks.told", done, texts.report(report)));
+        } else if (report.totalCount() == 1 && report.failures().size() == 1) {
+            showResult(subject, report.failures().getFirst());
+        } else {
+            page.host().warn(page.text("changes.notTaken", subject, texts.report(report)));
+        }
+    }
+
+    private void showResult(String subject, TaskFailure failure) {
+        String message = page.text("changes.notTaken", subject, texts.describeFailure(failure));
+        if (failure instanceof TaskFailure.Changed changed) {
+            page.host()
+                    .warn(
+                            message,
+                            page.text("changes.conflict.show"),
+                            () -> new ChangedDialog(
+                                            page.host().window(),
+                                            changed,
+                                            page.context(),
+                                            () -> page.cluster().keys().reveal(changed.key()))
+                                    .show());
+        } else {
+            page.host().warn(message);
+        }
+    }
+
+    @Override
+    public void showBusy() {
+        page.host().warn(page.text("tasks.busy"));
+    }
+
+    @Override
+    public void showNothingToDo(Direction direction) {
+        page.host().toast(page.text(direction == Direction.UNDO ? "changes.nothingToUndo" : "changes.nothingToRedo"));
+    }
+}

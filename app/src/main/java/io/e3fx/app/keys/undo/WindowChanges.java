@@ -1,0 +1,21 @@
+package io.e3fx.app.keys.undo;
+
+import io.e3fx.app.keys.editor.OwnChanges;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Key;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+
+/** Lets the editor recognize changes made in this app. */
+public record WindowChanges(ChangesViewModel changes, Texts texts) implements OwnChanges {
+
+    @Override
+    public Optional<String> changeSource(Key key, long modRevision) {
+        return changes.ownActivity(key, modRevision).map(activity -> texts.get("activity." + activity + ".way"));
+    }
+
+    @Override
+    public ObservableValue<?> known() {
+        return changes.journalProperty();
+    }
+}

@@ -1,0 +1,5 @@
+/** The Changes and Tasks panes, and the undo and redo commands. */
+@NullMarked
+package io.e3fx.app.keys.undo;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package io.e3fx.app.local.experiments;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.local.experiments.ExperimentsViewModel.Phase;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.icons.Icon;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.experiment.Experiment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+
+/** The Experiments section, its commands, and a banner on the other pages while one runs. Confined to the FX thread. */
+public final class ExperimentsTool implements Tool {
+
+    private static final String ID = "experiments";
+
+    /** Shows the section. */
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.KILL, AppCommand.Place.CLUSTER);
+
+    /** Cancels the running experiment. */
+    public static final AppCommand CANCEL = new AppCommand("cancelExperiment", AppCommand.Place.CLUSTER);
+
+    public static final List<AppCommand> COMMANDS = List.of(OPEN, CANCEL);
+
+    private final Page page;
+    private final Optional<ExperimentsViewModel> model;
+    private final ExperimentTexts texts;
+    private final Supplier<Node> lanes;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /**
+     * Creates the tool.
+     *
+     * @param model empty unless the cluster is local
+     * @param problems describes a command that failed in the cluster's owner process
+     * @param lanes creates the timeline that is shown with the observations
+     */
+    public ExperimentsTool(
+            Page page,
+            Optional<ExperimentsViewModel> model,
+            Function<ClusterException, String> problems,
+            Supplier<Node> lanes) {
+        this.page = page;
+        this.model = model;
+        this.texts = new ExperimentTexts(page.context().texts(), problems);
+        this.lanes = lanes;
+    }
+
+    @Override
+    public void addTo(CommandTable commands, ToolPanes panes) {
+        if (model.isEmpty()) {
+            COMMANDS.forEach(command -> commands.on(command, () -> page.host().warn(texts.get("elsewhere"))));
+            return;
+        }
+        ExperimentsViewModel experiments = model.get();
+        ExperimentsView view = new ExperimentsView(experiments, texts, () -> start(experiments), lanes.get());
+        subscriptions.add(view::close);
+        panes.addClusterSection(ID, texts.get("title"), view);
+        panes.addBanner(banner(experiments, view, () -> panes.open(ID)));
+        commands.on(OPEN, () -> panes.open(ID));
+        commands.offer(() -> Stream.of(Experiment.values())
+                .map(experiment -> new PaletteAction(texts.get("title"), texts.name(experiment), () -> {
+                    experiments.select(experiment);
+                    panes.open(ID);
+                }))
+                .toList());
+        commands.on(CANCEL, () -> {
+            panes.open(ID);
+            experiments.cancel();
+        });
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private Banner banner(ExperimentsViewModel experiments, Node view, Runnable open) {
+        Banner banner = new Banner();
+        banner.setId("experiment-banner");
+        Button show = Nodes.button(Icon.CLUSTER, texts.get("show"), open, Styles.SMALL);
+        Button cancel = Nodes.button(Icon.STOP, texts.get("button.RUNNING"), experiments::cancel, Styles.SMALL);
+        cancel.setId("experiment-cancel");
+        Runnable update = () -> {
+            Phase phase = experiments.phaseProperty().get();
+            cancel.setDisable(phase != Phase.RUNNING);
+            if (phase == Phase.IDLE || view.getScene() != null) {
+                banner.hide();
+            } else {
+                banner.display(
+                        Banner.Tone.INFO,
+                        texts.get(
+                                "running",
+                                texts.name(experiments.selectedProperty().get())),
+                        "",
+                        show,
+                        cancel);
+            }
+        };
+        subscriptions.add(experiments.phaseProperty().subscribe(_ -> update.run()));
+        subscriptions.add(view.sceneProperty().subscribe(_ -> update.run()));
+        return banner;
+    }
+
+    private void start(ExperimentsViewModel experiments) {
+        if (!page.safeguard().mayWrite()) {
+            return;
+        }
+        Experiment experiment = experiments.selectedProperty().get();
+        Runnable run = () -> page.safeguard().confirmIfProduction(texts.name(experiment), experiments::start);
+        if (experiment != Experiment.WIPE_AND_REJOIN) {
+            run.run();
+            return;
+        }
+        ConfirmDialog.Prompt prompt = new ConfirmDialog.Prompt(
+                Icon.DELETE,
+                texts.get("wipe.title"),
+                texts.get("wipe.sentence"),
+                texts.name(experiment),
+                ConfirmDialog.Tone.DANGER);
+        new ConfirmDialog(page.host().window(), prompt, texts.texts(), done -> {
+                    done.accept(Optional.empty());
+                    run.run();
+                })
+                .show();
+    }
+}

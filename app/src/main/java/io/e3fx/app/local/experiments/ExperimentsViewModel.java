@@ -1,0 +1,97 @@
+package io.e3fx.app.local.experiments;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.experiment.Experiment;
+import io.e3fx.launcher.experiment.ExperimentRun;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableMap;
+
+/** The experiments of one local cluster, shared by the pages of its tab. Confined to the FX thread. */
+public final class ExperimentsViewModel {
+
+    enum Phase {
+        IDLE,
+        RUNNING,
+        CANCELLING
+    }
+
+    private final KnownCluster cluster;
+    private final Background background;
+    private final ObjectProperty<Experiment> selected = new SimpleObjectProperty<>(Experiment.KILL_LEADER);
+    private final ObjectProperty<Duration> hold = new SimpleObjectProperty<>(Experiment.DEFAULT_HOLD);
+    private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
+    private final ObservableMap<Experiment, Report> reports = FXCollections.observableHashMap();
+    private Optional<ExperimentRun> run = Optional.empty();
+
+    /** Creates the model for the cluster in the given folder, whichever process owns it. */
+    public ExperimentsViewModel(Path folder, Background background) {
+        this.cluster = new KnownCluster(folder);
+        this.background = background;
+    }
+
+    /** The experiment that is shown. It does not change while an experiment is running. */
+    ObjectProperty<Experiment> selectedProperty() {
+        return selected;
+    }
+
+    /** How long the faults of the next run last. */
+    public ObjectProperty<Duration> holdProperty() {
+        return hold;
+    }
+
+    ReadOnlyObjectProperty<Phase> phaseProperty() {
+        return phase.getReadOnlyProperty();
+    }
+
+    /** The latest run of each experiment. Do not modify. */
+    public ObservableMap<Experiment, Report> reports() {
+        return reports;
+    }
+
+    /** Shows an experiment, unless one is running. */
+    void select(Experiment experiment) {
+        if (run.isEmpty()) {
+            selected.set(experiment);
+        }
+    }
+
+    /** Runs the selected experiment, unless one is running. */
+    void start() {
+        if (run.isPresent()) {
+            return;
+        }
+        Experiment experiment = selected.get();
+        ExperimentRun started = new ExperimentRun(
+                cluster,
+                experiment,
+                hold.get(),
+                event -> background
+                        .mailbox()
+                        .post(() -> reports.computeIfPresent(experiment, (_, report) -> report.with(event))));
+        run = Optional.of(started);
+        reports.put(experiment, new Report(experiment, List.of(), Optional.empty()));
+        phase.set(Phase.RUNNING);
+        background.run(started::run, outcome -> {
+            run = Optional.empty();
+            reports.computeIfPresent(experiment, (_, report) -> report.ended(outcome));
+            phase.set(Phase.IDLE);
+        });
+    }
+
+    /** Cancels the running experiment, if any, which then removes its faults. */
+    public void cancel() {
+        run.ifPresent(running -> {
+            running.cancel();
+            phase.set(Phase.CANCELLING);
+        });
+    }
+}

@@ -1,0 +1,29 @@
+package io.e3fx.app.local.logs;
+
+import java.util.List;
+
+/**
+ * The retained tail of a log. Immutable.
+ *
+ * @param text whole lines, each ending in a newline
+ */
+record LogEnd(String text) {
+
+    /** Several thousand lines; a member's log itself has at most 4 MiB. */
+    static final int MAX_CHARACTERS = 500_000;
+
+    static final LogEnd EMPTY = new LogEnd("");
+
+    /** Appends the lines, and drops the oldest ones if the limit is exceeded. */
+    LogEnd with(List<String> lines) {
+        if (lines.isEmpty()) {
+            return this;
+        }
+        String all = text + String.join("\n", lines) + "\n";
+        if (all.length() <= MAX_CHARACTERS) {
+            return new LogEnd(all);
+        }
+        int cut = all.indexOf('\n', all.length() - MAX_CHARACTERS - 1) + 1;
+        return new LogEnd(all.substring(cut == all.length() ? cut - MAX_CHARACTERS : cut));
+    }
+}

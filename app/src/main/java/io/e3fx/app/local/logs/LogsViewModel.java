@@ -1,0 +1,139 @@
+package io.e3fx.app.local.logs;
+
+import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.launcher.cluster.logs.MergedLogs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+
+/** Tails the merged logs of all members, or one member's log, while the view is visible. Confined to the FX thread. */
+public final class LogsViewModel implements AutoCloseable {
+
+    /** Frequent enough to look live. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
+
+    private static final int MAX_LINES = 5_000;
+
+    private final LocalViewModel local;
+    private final Latest reading;
+    private final ReadOnlyObjectWrapper<Optional<String>> member = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
+    private final BooleanProperty follows = new SimpleBooleanProperty(true);
+    private List<String> members = List.of();
+    private LogEnd end = LogEnd.EMPTY;
+    private boolean isVisible;
+
+    public LogsViewModel(LocalViewModel local, Background background) {
+        this.local = local;
+        this.reading = new Latest(background);
+        follows.subscribe((_, _) -> read());
+    }
+
+    /** The selected member; absent for all members. */
+    ReadOnlyObjectProperty<Optional<String>> memberProperty() {
+        return member.getReadOnlyProperty();
+    }
+
+    ReadOnlyStringProperty textProperty() {
+        return text.getReadOnlyProperty();
+    }
+
+    /** Whether new lines are appended. While false, the text is frozen. */
+    BooleanProperty followsProperty() {
+        return follows;
+    }
+
+    /** The folder that contains the logs. */
+    Path folder() {
+        return local.folder();
+    }
+
+    /** Shows the log of this member, and follows it. */
+    public void selectMember(String name) {
+        select(Optional.of(name));
+    }
+
+    /** Sets the cluster's members. If the selected member has left, shows all logs instead. */
+    void setMembers(List<String> names) {
+        members = names;
+        if (member.get().filter(names::contains).isEmpty()) {
+            select(Optional.empty());
+        }
+    }
+
+    /** Shows and follows the log of this member, or of all. */
+    void select(Optional<String> name) {
+        member.set(name);
+        if (follows.get()) {
+            read();
+        } else {
+            follows.set(true);
+        }
+    }
+
+    /** Sets whether the view is visible. Logs are read only while it is. */
+    void setVisible(boolean isVisible) {
+        this.isVisible = isVisible;
+        read();
+    }
+
+    @Override
+    public void close() {
+        reading.cancel();
+    }
+
+    /** Starts over, because a cancelled read may have lost lines. */
+    private void read() {
+        reading.cancel();
+        if (isVisible && follows.get()) {
+            List<String> names = member.get().map(List::of).orElse(members);
+            reading.run(() -> first(names), this::begin);
+        }
+    }
+
+    private record First(MergedLogs tail, List<String> lines) {}
+
+    private First first(List<String> names) {
+        var tail = new MergedLogs(
+                names.stream().flatMap(name -> local.log(name).stream()).toList(), (_, prefix) -> prefix);
+        return new First(tail, lines(() -> tail.last(MAX_LINES)));
+    }
+
+    private void begin(First first) {
+        end = LogEnd.EMPTY.with(first.lines());
+        text.set(end.text());
+        poll(first.tail());
+    }
+
+    private void poll(MergedLogs tail) {
+        reading.run(POLL_INTERVAL, () -> lines(tail::next), lines -> {
+            end = end.with(lines);
+            text.set(end.text());
+            poll(tail);
+        });
+    }
+
+    @FunctionalInterface
+    private interface Reading {
+        List<String> read() throws IOException;
+    }
+
+    /** Returns the lines, or the error message as a single line if reading fails. */
+    private static List<String> lines(Reading reading) {
+        try {
+            return reading.read();
+        } catch (IOException | RuntimeException failure) {
+            return List.of(failure.toString());
+        }
+    }
+}

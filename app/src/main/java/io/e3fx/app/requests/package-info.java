@@ -1,5 +1,0 @@
-/** The log of requests that the app sends to a cluster, with copy and replay, and a runner for curl commands. */
-@NullMarked
-package io.e3fx.app.requests;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Cluster-wide search by name, value and TTL. The search itself is pure; the view-model runs it. */
-@NullMarked
-package io.e3fx.app.search;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.e3fx.app.session;
-
-/** A write safeguard that the user can enable for a cluster. */
-public enum WriteCaution {
-    /** All writes are rejected. */
-    READ_ONLY,
-    /** Changes to many keys require a typed confirmation. */
-    PRODUCTION
-}

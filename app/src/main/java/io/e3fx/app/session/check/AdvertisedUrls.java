@@ -1,0 +1,49 @@
+package io.e3fx.app.session.check;
+
+import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.MemberLocator;
+import io.e3fx.app.session.members.TwinCheck;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberPoller;
+import java.util.List;
+import java.util.Optional;
+
+/** Suggests address mappings for the members that a {@link MemberLocator} does not find. Blocks; interruptible. */
+final class AdvertisedUrls {
+
+    private final Endpoint entered;
+    private final MemberLocator locator;
+
+    AdvertisedUrls(ConnectionSettings access, ClusterClient client) {
+        this.entered = access.endpoints().getFirst();
+        // The check reads no keys, so detecting another cluster with the same IDs is left to the session.
+        this.locator = new MemberLocator(
+                access, new MemberPoller(client, access.scheduler())::poll, (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
+    }
+
+    /**
+     * The members that do not respond, and advertise a URL that can be mapped.
+     *
+     * @param respondingId the ID of the member that has just responded at the entered address
+     */
+    List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String respondingId) throws InterruptedException {
+        return locator.locate(members).locations().stream()
+                .filter(location -> location.response().isEmpty())
+                .map(MemberLocator.Location::member)
+                .filter(member -> !member.id().equals(respondingId))
+                .flatMap(member -> suggestion(member).stream())
+                .toList();
+    }
+
+    private Optional<ConnectionFinding.Elsewhere> suggestion(Member member) {
+        return MemberLocator.advertised(member).stream()
+                .findFirst()
+                .map(url -> new ConnectionFinding.Elsewhere(
+                        member.isUnstarted() ? member.id() : member.name(),
+                        url,
+                        Endpoint.parse(entered.uri().getScheme() + "://" + entered.host() + ":" + url.port())));
+    }
+}

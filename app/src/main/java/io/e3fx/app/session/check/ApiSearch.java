@@ -1,0 +1,64 @@
+package io.e3fx.app.session.check;
+
+import io.e3fx.app.session.connection.Clients;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.FirstChild;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import java.util.Optional;
+
+/** Detects whether to open a cluster with the v2 or the v3 API. Stateless. */
+public final class ApiSearch {
+
+    /** The result of probing an API, ordered from least to most likely to be in use. */
+    private enum Use {
+        UNAVAILABLE,
+        EMPTY,
+        PROTECTED,
+        HAS_KEYS
+    }
+
+    private ApiSearch() {}
+
+    /**
+     * Finds v3, unless the cluster has no v3 API, or has v2 keys and no v3 keys. An API that rejects the user ranks between an
+     * empty one and one with keys. Blocks.
+     *
+     * @return absent if v3 does not respond and v2 is not in use: the keys may be behind a proxy that blocks gRPC
+     */
+    public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
+        Use v2 = use(access.with(ApiVersion.V2), true);
+        Use v3 = use(access.with(ApiVersion.V3), v2.compareTo(Use.EMPTY) > 0);
+        if (v2.compareTo(v3) > 0 && v2 != Use.EMPTY) {
+            return Optional.of(ApiVersion.V2);
+        }
+        return v3 == Use.UNAVAILABLE ? Optional.empty() : Optional.of(ApiVersion.V3);
+    }
+
+    /** A listing of v3 keys walks etcd's index, so it is skipped where it cannot change the result. */
+    private static Use use(ConnectionSettings access, boolean looksForKeys) throws InterruptedException {
+        try (ClusterClient client = Clients.open(access, access.options())) {
+            if (looksForKeys) {
+                return FirstChild.of(client, access.start()).isPresent() ? Use.HAS_KEYS : Use.EMPTY;
+            }
+            var _ = client.newestIndex(access.start());
+            return Use.EMPTY;
+        } catch (RejectedException rejected) {
+            if (rejected.is(Reason.NOT_FOUND)) {
+                // A mistyped v2 directory is reported if v2 is in use, instead of opening an empty v3 prefix.
+                boolean isInUse = access.api() == ApiVersion.V2
+                        && !access.start().isRoot()
+                        && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;
+                return isInUse ? Use.PROTECTED : Use.EMPTY;
+            }
+            return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
+        } catch (EtcdException failure) {
+            // Without a quorum, a v3 login or listing fails although the API is there.
+            return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
+        }
+    }
+}

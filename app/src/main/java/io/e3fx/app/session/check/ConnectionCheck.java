@@ -1,0 +1,401 @@
+package io.e3fx.app.session.check;
+
+import io.e3fx.app.session.connection.Clients;
+import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.TlsProbe;
+import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Attempt;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.V3Client;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Checks a connection step by step, and reports which step fails and why. Blocks, so it must not run on the FX thread;
+ * cancelled by interruption. Single use, by one thread.
+ */
+public final class ConnectionCheck {
+
+    /** The connect and response timeout, long enough for an intercontinental link. */
+    private static final Duration STEP_LIMIT = Duration.ofSeconds(5);
+
+    /** Bounds the time spent probing members. Clusters normally have fewer voters. */
+    private static final int MAX_MEMBERS = 9;
+
+    private static final String KEYS = "/v2/keys";
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
+
+    private final ConnectionSettings access;
+    private final Duration stepLimit;
+    private final TlsProbe probe;
+    private final Consumer<? super CheckResult> progress;
+    private CheckResult result = CheckResult.NOTHING;
+    private long startNanos;
+
+    /** The address that is being checked. */
+    private Endpoint endpoint;
+
+    /**
+     * Creates a check that tries the addresses in turn until etcd responds.
+     *
+     * @param progress notified after each step, on the checking thread
+     */
+    public ConnectionCheck(ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress) {
+        this(access, clock, progress, STEP_LIMIT);
+    }
+
+    /** Creates a check with a custom connect and response timeout. */
+    ConnectionCheck(
+            ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress, Duration stepLimit) {
+        this.stepLimit = stepLimit;
+        this.access = access;
+        this.endpoint = access.endpoints().getFirst();
+        this.probe = new TlsProbe(access, stepLimit, clock);
+        this.progress = progress;
+    }
+
+    /**
+     * Runs the steps, stopping at the first failure.
+     *
+     * @throws InterruptedException if the check was cancelled
+     */
+    public CheckResult run() throws InterruptedException {
+        try (var _ = access.hold()) {
+            return openTunnel() ? checkCluster() : result;
+        }
+    }
+
+    private boolean openTunnel() throws InterruptedException {
+        if (access.ssh().isEmpty()) {
+            report(CheckStep.SSH, new CheckResult.Step.Skipped());
+            return true;
+        }
+        begin();
+        SshTunnel tunnel = access.ssh().get();
+        Optional<SshFailure> failure = tunnel.open();
+        return failure.isPresent()
+                ? failed(CheckStep.SSH, new ConnectionFinding.Ssh(failure.get()))
+                : passed(CheckStep.SSH, tunnel.host().text());
+    }
+
+    private CheckResult checkCluster() throws InterruptedException {
+        CheckResult start = result;
+        CheckResult furthest = start;
+        Map<Endpoint, ConnectionFinding> findings = new LinkedHashMap<>();
+        for (Endpoint next : access.endpoints()) {
+            endpoint = next;
+            result = start;
+            if (checkAddress()) {
+                return result;
+            }
+            findings.put(next, result.failure().orElseThrow());
+            furthest = result.steps().size() > furthest.steps().size() ? result : furthest;
+        }
+        result = furthest;
+        CheckStep last = Collections.max(result.steps().keySet());
+        if (findings.size() > 1 && result.steps().get(last) instanceof CheckResult.Step.Failed failed) {
+            report(last, new CheckResult.Step.Failed(failed.duration(), new ConnectionFinding.NoAddress(findings)));
+        }
+        return result;
+    }
+
+    /** Whether etcd responds at this address; if so, the steps that concern the whole cluster are done too. */
+    private boolean checkAddress() throws InterruptedException {
+        Optional<String> address = resolve();
+        if (address.isEmpty() || !connect(address.get()) || !handshake()) {
+            return false;
+        }
+        try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
+            Optional<String> version = version(client);
+            if (version.isPresent() && keys(client, version.get())) {
+                members();
+            }
+            return version.isPresent();
+        }
+    }
+
+    /** Puts the responding address first, so that later steps do not wait for the others again. */
+    private ConnectionSettings responding() {
+        return access.preferring(endpoint);
+    }
+
+    private Optional<String> resolve() throws InterruptedException {
+        if (access.ssh().isPresent()) {
+            report(CheckStep.DNS, new CheckResult.Step.Skipped());
+            return Optional.of(endpoint.host());
+        }
+        begin();
+        String host = TlsProbe.host(endpoint);
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            passed(CheckStep.DNS, address.getHostAddress());
+            return Optional.of(address.getHostAddress());
+        } catch (UnknownHostException _) {
+            failed(CheckStep.DNS, new ConnectionFinding.UnknownHost(host));
+            return Optional.empty();
+        }
+    }
+
+    private boolean connect(String address) throws InterruptedException {
+        begin();
+        String authority = address + ":" + endpoint.port();
+        try (var _ = probe.connect(endpoint)) {
+            return passed(CheckStep.TCP, authority);
+        } catch (SocketTimeoutException _) {
+            return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));
+        } catch (ConnectException _) {
+            return failed(
+                    CheckStep.TCP,
+                    access.ssh().isPresent()
+                            ? new ConnectionFinding.NotForwarded(authority)
+                            : new ConnectionFinding.Refused(authority));
+        } catch (IOException _) {
+            return failed(CheckStep.TCP, new ConnectionFinding.NoResponse(authority));
+        }
+    }
+
+    private boolean handshake() throws InterruptedException {
+        if (!endpoint.isSecure()) {
+            report(CheckStep.TLS, new CheckResult.Step.Skipped());
+            return true;
+        }
+        begin();
+
+        return switch (probe.probe(endpoint)) {
+            case TlsProbe.Outcome.Trusted trusted -> passed(CheckStep.TLS, trusted.issuer());
+            case TlsProbe.Outcome.Failed not -> failed(CheckStep.TLS, not.finding());
+        };
+    }
+
+    private Optional<String> version(V2Client client) throws InterruptedException {
+        begin();
+        try {
+            String version = client.version().value().server();
+            passed(CheckStep.VERSION, "etcd " + version);
+            return Optional.of(version);
+        } catch (EtcdException failure) {
+            Optional<String> version = isTimeout(failure) ? Optional.empty() : grpcVersion();
+            version.ifPresentOrElse(
+                    found -> passed(CheckStep.VERSION, ("etcd " + found).strip()),
+                    () -> failed(CheckStep.VERSION, versionFinding(failure)));
+            return version;
+        }
+    }
+
+    /** For a port that serves only gRPC. The version is empty if only root may read it. */
+    private Optional<String> grpcVersion() throws InterruptedException {
+        try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
+            return Optional.of(client.maintenance().status(endpoint).version());
+        } catch (RejectedException e) {
+            return e.is(Reason.PERMISSION_DENIED) ? Optional.of("") : Optional.empty();
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isTimeout(EtcdException failure) {
+        return failure instanceof UnavailableException unavailable
+                && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
+    }
+
+    /** A TLS server either closes a plaintext connection or responds with a plain-text 400. */
+    private ConnectionFinding versionFinding(EtcdException failure) {
+        if (!endpoint.isSecure() && speaksTls()) {
+            return new ConnectionFinding.TlsServer(endpoint.authority());
+        }
+        if (isTimeout(failure)) {
+            return new ConnectionFinding.NoResponse(endpoint.authority());
+        }
+        return failure instanceof UnavailableException || failure.is(Reason.NOT_ETCD)
+                ? new ConnectionFinding.NotEtcd(failure.details())
+                : new ConnectionFinding.Other(failure);
+    }
+
+    private boolean speaksTls() {
+        Endpoint secure = Endpoint.parse("https://" + endpoint.host() + ":" + endpoint.port());
+
+        return switch (probe.probe(secure)) {
+            case TlsProbe.Outcome.Trusted _ -> true;
+            case TlsProbe.Outcome.Failed not ->
+                switch (not.finding()) {
+                    case ConnectionFinding.Expired _,
+                            ConnectionFinding.HostnameMismatch _,
+                            ConnectionFinding.Untrusted _,
+                            ConnectionFinding.EmptyIssuer _,
+                            ConnectionFinding.ClientCertificate _ -> true;
+                    default -> false;
+                };
+        };
+    }
+
+    private boolean keys(V2Client client, String version) throws InterruptedException {
+        begin();
+        // Every etcd since 3.0 serves v3, so its failure is the one to explain.
+        ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
+        result = result.with(api);
+        return switch (api) {
+            case V2 -> keysOfV2(client);
+            case V3 -> keysOfV3(version);
+        };
+    }
+
+    private boolean keysOfV3(String version) throws InterruptedException {
+        ConnectionSettings v3 = responding().with(ApiVersion.V3);
+        try (ClusterClient client = Clients.open(v3, v3.options().withLimits(limits()))) {
+            var _ = client.confirm();
+            passed(CheckStep.KEYS, ApiVersion.V3.toString());
+            begin();
+            return passed(
+                    CheckStep.AUTH, access.credentials().map(Credentials::user).orElse(""));
+        } catch (RejectedException rejected) {
+            passed(CheckStep.KEYS, ApiVersion.V3.toString());
+            begin();
+            return failed(CheckStep.AUTH, authFinding());
+        } catch (EtcdException failure) {
+            return failed(CheckStep.KEYS, v3Finding(failure, version));
+        }
+    }
+
+    private ConnectionFinding v3Finding(EtcdException failure, String version) {
+
+        // A login needs a quorum, so there is no data to offer to a user with a password.
+        if (failure.is(Reason.NO_QUORUM) && access.credentials().isEmpty()) {
+            return new ConnectionFinding.NoQuorum();
+        }
+        boolean isBlocked = failure.is(Reason.UNREACHABLE)
+                && failure instanceof UnavailableException unavailable
+                && Set.of(Attempt.Kind.BROKEN, Attempt.Kind.NOT_TRUSTED)
+                        .contains(unavailable.attempts().getFirst().kind());
+        return isBlocked ? new ConnectionFinding.NoGrpc(version) : new ConnectionFinding.Other(failure);
+    }
+
+    private ConnectionFinding authFinding() {
+        return access.credentials()
+                .<ConnectionFinding>map(user -> new ConnectionFinding.WrongUser(
+                        user.user(), access.start().toString()))
+                .orElseGet(ConnectionFinding.NeedsUser::new);
+    }
+
+    private ClientLimits limits() {
+        return ClientLimits.defaults().withTimeouts(stepLimit, stepLimit);
+    }
+
+    /** Uses HEAD to avoid downloading the directory, which may hold a million keys. */
+    private boolean keysOfV2(V2Client client) throws InterruptedException {
+        try {
+            String start = access.startRequestPath();
+            RawReply reply = client.send(RawRequest.of("HEAD", KEYS + start));
+            if (reply.status() == NOT_FOUND && !access.start().isRoot()) {
+                reply = client.send(RawRequest.of("HEAD", KEYS + "/"));
+                if (reply.status() != NOT_FOUND) {
+                    return failed(
+                            CheckStep.KEYS,
+                            new ConnectionFinding.NoStart(access.start().toString()));
+                }
+            }
+            return switch (reply.status()) {
+                case UNAUTHORIZED, FORBIDDEN -> {
+                    passed(CheckStep.KEYS, "v2");
+                    begin();
+                    yield failed(CheckStep.AUTH, authFinding());
+                }
+                default -> {
+                    if (!reply.isSuccess()) {
+                        yield failed(CheckStep.KEYS, new ConnectionFinding.NotEtcd("HTTP " + reply.status()));
+                    }
+                    passed(CheckStep.KEYS, "v2");
+                    begin();
+                    yield passed(
+                            CheckStep.AUTH,
+                            access.credentials().map(Credentials::user).orElse(""));
+                }
+            };
+        } catch (EtcdException failure) {
+            return failed(CheckStep.KEYS, new ConnectionFinding.Other(failure));
+        }
+    }
+
+    private void members() throws InterruptedException {
+        begin();
+        ConnectionSettings found = responding().with(result.api().orElse(ApiVersion.V2));
+        try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
+            List<Member> members =
+                    client.members().value().stream().limit(MAX_MEMBERS).toList();
+            String respondingId = client.stats().value().id();
+            List<ConnectionFinding.Elsewhere> elsewhere =
+                    new AdvertisedUrls(found, client).elsewhere(members, respondingId);
+            String count = (members.size() - elsewhere.size()) + "/" + members.size();
+            // A member that is down at an address that the user entered needs no mapping.
+            if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
+                passed(CheckStep.MEMBERS, count);
+            } else {
+                report(
+                        CheckStep.MEMBERS,
+                        new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.MembersElsewhere(elsewhere)));
+            }
+        } catch (EtcdException failure) {
+
+            report(
+                    CheckStep.MEMBERS,
+                    new CheckResult.Step.Warned(
+                            elapsed(),
+                            failure.is(Reason.PERMISSION_DENIED)
+                                    ? new ConnectionFinding.NeedsUser()
+                                    : new ConnectionFinding.Other(failure)));
+        }
+    }
+
+    private void begin() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the check was cancelled");
+        }
+        startNanos = access.scheduler().nanoTime();
+    }
+
+    private Duration elapsed() {
+        return access.scheduler().since(startNanos);
+    }
+
+    private boolean passed(CheckStep step, String fact) {
+        report(step, new CheckResult.Step.Passed(elapsed(), fact));
+        return true;
+    }
+
+    private boolean failed(CheckStep step, ConnectionFinding finding) {
+        report(step, new CheckResult.Step.Failed(elapsed(), finding));
+        return false;
+    }
+
+    private void report(CheckStep step, CheckResult.Step what) {
+        result = result.with(step, what);
+        progress.accept(result);
+    }
+}

@@ -1,0 +1,85 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** A problem found by a {@code ConnectionCheck}, classified by its remedy. Immutable. */
+public sealed interface ConnectionFinding {
+
+    /** The SSH tunnel could not be opened. */
+    record Ssh(SshFailure failure) implements ConnectionFinding {}
+
+    /** The SSH host cannot connect to this address, or does not allow forwarding. */
+    record NotForwarded(String address) implements ConnectionFinding {}
+
+    /** The host name does not resolve. */
+    record UnknownHost(String host) implements ConnectionFinding {}
+
+    /** The host refused the connection: nothing listens there, or a firewall is in the way. */
+    record Refused(String address) implements ConnectionFinding {}
+
+    /** No response arrived in time: the host is down or behind a firewall. */
+    record NoResponse(String address) implements ConnectionFinding {}
+
+    /** The URL is https, but the server does not use TLS. */
+    record PlainServer(String address) implements ConnectionFinding {}
+
+    /** The URL is http, but the server requires TLS. */
+    record TlsServer(String address) implements ConnectionFinding {}
+
+    /** The certificate has expired, or is not valid yet. */
+    record Expired(String issuer, Instant notBefore, Instant notAfter) implements ConnectionFinding {}
+
+    /** The certificate was issued for other host names. */
+    record HostnameMismatch(String host, List<String> names) implements ConnectionFinding {}
+
+    /** The certificate is not signed by a trusted CA. */
+    record Untrusted(String issuer) implements ConnectionFinding {}
+
+    /** The certificate names no issuer, so Java cannot parse it, even without verification. */
+    record EmptyIssuer() implements ConnectionFinding {}
+
+    /** The server requires a client certificate, or rejected the one presented. */
+    record ClientCertificate() implements ConnectionFinding {}
+
+    /** TLS failed in another way. */
+    record NoTls(String details) implements ConnectionFinding {}
+
+    /** The server responds, but is not etcd. */
+    record NotEtcd(String details) implements ConnectionFinding {}
+
+    /** etcd responds to HTTP/1, but not to gRPC, as behind a proxy without HTTP/2. */
+    record NoGrpc(String version) implements ConnectionFinding {}
+
+    /** All of several addresses failed. Holds the finding for each, in order. */
+    record NoAddress(Map<Endpoint, ConnectionFinding> findings) implements ConnectionFinding {}
+
+    /** Members respond without a quorum, so only their own data can be read. */
+    record NoQuorum() implements ConnectionFinding {}
+
+    /** The cluster requires a login, or denies access to its member list. */
+    record NeedsUser() implements ConnectionFinding {}
+
+    /** The start directory does not exist. */
+    record NoStart(String start) implements ConnectionFinding {}
+
+    /** The credentials are wrong, or the user may not read the start directory. */
+    record WrongUser(String user, String start) implements ConnectionFinding {}
+
+    /** The cluster responds, but these members are unreachable at their advertised URLs. */
+    record MembersElsewhere(List<Elsewhere> members) implements ConnectionFinding {}
+
+    /** Any other request failure. */
+    record Other(EtcdException problem) implements ConnectionFinding {}
+
+    /**
+     * A member that is unreachable at its advertised URL.
+     *
+     * @param suggested an address at which it may be reachable
+     */
+    record Elsewhere(String name, Endpoint advertised, Endpoint suggested) {}
+}

@@ -1,0 +1,328 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.app.ssh.SshHost;
+import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.Key;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.transport.Tunnel;
+import io.e3fx.client.tls.TlsFiles;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The settings of a connection to a cluster. Kept in memory only. Immutable.
+ *
+ * @param endpoints at least one client URL; the other members are discovered
+ * @param credentials absent to connect without a password
+ * @param tls the certificates for https; absent to use Java's default trust store
+ * @param addresses overrides for the members' advertised URLs
+ * @param start the directory whose keys are shown and watched
+ * @param api selects the v2 or v3 keyspace
+ * @param cautions the safeguards that apply to writes
+ * @param separator the path separator for v3 keys, one of {@link Key#SEPARATORS}
+ * @param ssh carries all traffic while it is {@linkplain #hold held}; absent for a direct connection
+ */
+public record ConnectionSettings(
+        List<Endpoint> endpoints,
+        Optional<Credentials> credentials,
+        Optional<Tls> tls,
+        AddressMap addresses,
+        Key start,
+        ApiVersion api,
+        Set<WriteCaution> cautions,
+        char separator,
+        Optional<SshTunnel> ssh,
+        Environment environment) {
+
+    /** The TLS files and their parsed contents. */
+    public record Tls(
+            TlsFiles files, SSLContext context, Optional<String> commonName, Optional<Validity> clientCertificate) {
+
+        /**
+         * Reads the files. Blocks on disk I/O.
+         *
+         * @param password the private key's password; empty if it has none
+         * @throws IOException with the path in its message
+         */
+        public static Tls read(TlsFiles files, String password) throws IOException {
+            return new Tls(
+                    files,
+                    files.context(password),
+                    files.commonName(password),
+                    files.clientCertificate(password).map(Validity::of));
+        }
+    }
+
+    public ConnectionSettings {
+        endpoints = List.copyOf(endpoints);
+        cautions = Set.copyOf(cautions);
+        if (endpoints.isEmpty()) {
+            throw new IllegalArgumentException("a connection requires an address");
+        }
+    }
+
+    /** A direct connection. */
+    public ConnectionSettings(
+            List<Endpoint> endpoints,
+            Optional<Credentials> credentials,
+            Optional<Tls> tls,
+            AddressMap addresses,
+            Key start,
+            ApiVersion api,
+            Set<WriteCaution> cautions,
+            char separator) {
+        this(
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                start,
+                api,
+                cautions,
+                separator,
+                Optional.empty(),
+                Environment.SYSTEM);
+    }
+
+    /** Creates a connection to the whole v2 keyspace. */
+    public ConnectionSettings(
+            List<Endpoint> endpoints, Optional<Credentials> credentials, Optional<Tls> tls, AddressMap addresses) {
+        this(endpoints, credentials, tls, addresses, Key.ROOT, ApiVersion.V2, Set.of(), Key.SLASH);
+    }
+
+    /** Creates a connection without credentials or TLS files. */
+    public static ConnectionSettings of(List<Endpoint> endpoints) {
+        return new ConnectionSettings(endpoints, Optional.empty(), Optional.empty(), AddressMap.NONE);
+    }
+
+    public ConnectionSettings with(AddressMap other) {
+        return new ConnectionSettings(endpoints, credentials, tls, other, start, api, cautions, separator, ssh, environment);
+    }
+
+    /** Returns a copy with the given endpoint first. */
+    public ConnectionSettings preferring(Endpoint first) {
+        List<Endpoint> ordered =
+                Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList();
+        return new ConnectionSettings(
+                ordered, credentials, tls, addresses, start, api, cautions, separator, ssh, environment);
+    }
+
+    public ConnectionSettings through(SshTunnel tunnel) {
+        return new ConnectionSettings(
+                endpoints,
+                credentials,
+                tls,
+                addresses,
+                start,
+                api,
+                cautions,
+                separator,
+                Optional.of(tunnel),
+                environment);
+    }
+
+    public ConnectionSettings in(Environment other) {
+        return new ConnectionSettings(endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, other);
+    }
+
+    public Scheduler scheduler() {
+        return environment.scheduler();
+    }
+
+    /** The SSH host; absent for a direct connection. */
+    public Optional<SshHost> sshHost() {
+        return ssh.map(SshTunnel::host);
+    }
+
+    /** Keeps the SSH tunnel open, if there is one. */
+    public SshTunnel.Hold hold() {
+        return ssh.map(SshTunnel::hold).orElse(() -> {});
+    }
+
+    public Optional<Tunnel> tunnel() {
+        return ssh.map(Tunnel.class::cast);
+    }
+
+    public ConnectionSettings startingAt(Key directory) {
+        return new ConnectionSettings(
+                endpoints, credentials, tls, addresses, directory, api, cautions, separator, ssh, environment);
+    }
+
+    public ConnectionSettings with(ApiVersion other) {
+        return new ConnectionSettings(
+                endpoints, credentials, tls, addresses, start, other, cautions, separator, ssh, environment);
+    }
+
+    /** Returns a copy with another v3 separator and the root as its start directory. */
+    public ConnectionSettings withSeparator(char other) {
+        return new ConnectionSettings(
+                endpoints, credentials, tls, addresses, Key.ROOT, api, cautions, other, ssh, environment);
+    }
+
+    /**
+     * Returns a copy that logs in as the given user. In v2, a restricted user starts at the first readable directory,
+     * because the cluster rejects any read of its ancestors.
+     */
+    public ConnectionSettings as(Credentials login, Accounts accounts) {
+        Key directory = api == ApiVersion.V2 && accounts.isEnabled() ? readable(login.user(), accounts) : start;
+        return new ConnectionSettings(
+                endpoints, Optional.of(login), tls, addresses, directory, api, cautions, separator, ssh, environment);
+    }
+
+    private Key readable(String user, Accounts accounts) {
+        List<Role> roles = accounts.user(user).stream()
+                .flatMap(known -> known.roles().stream())
+                .flatMap(role -> accounts.role(role).stream())
+                .toList();
+        List<String> directories = roles.stream()
+                .flatMap(role -> role.permissions().stream())
+                .filter(permission -> permission.access() != Permission.Access.WRITE)
+                .flatMap(permission -> permission.keys() instanceof Permission.Keys.Prefix(Bytes prefix)
+                        ? Stream.of(prefix.text())
+                        : Stream.empty())
+                .filter(prefix -> prefix.endsWith("/"))
+                .toList();
+        boolean isFree = roles.isEmpty() || directories.contains("/") || directories.isEmpty();
+        return isFree ? start : Key.of(directories.getFirst().replaceFirst("/$", ""));
+    }
+
+    public ConnectionSettings with(WriteCaution caution) {
+        Set<WriteCaution> more = EnumSet.of(caution);
+        more.addAll(cautions);
+        return new ConnectionSettings(endpoints, credentials, tls, addresses, start, api, more, separator, ssh, environment);
+    }
+
+    /** The start directory; in the v2 API always a path with slashes. */
+    @Override
+    public Key start() {
+        return api == ApiVersion.V2 ? path(start.toString()) : start;
+    }
+
+    /** The separator of the names in keys; in the v2 API always a slash. */
+    @Override
+    public char separator() {
+        return api == ApiVersion.V2 ? Key.SLASH : separator;
+    }
+
+    /** Parses a path that the user typed, dropping a trailing separator. */
+    public Key path(String typed) {
+        Key key = Key.parse(typed, separator());
+        return api == ApiVersion.V2 && key.bytes().isText()
+                ? Key.of(("/" + key.bytes().text()).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""))
+                : key;
+    }
+
+    public boolean has(Trait trait) {
+        return Trait.of(api).contains(trait);
+    }
+
+    /** Returns a short title with the user and the address. */
+    public String title() {
+        String address = endpoints.getFirst().authority();
+        String place =
+                start.isRoot() ? address : address + (start.bytes().indexOf(Key.SLASH, 0) == 0 ? "" : "/") + start;
+        return credentials.map(login -> login.user() + "@" + place).orElse(place) + sshSuffix();
+    }
+
+    /** Returns the endpoints in the form stored in the settings. */
+    public List<String> addressTexts() {
+        return endpoints.stream().map(Endpoint::toString).toList();
+    }
+
+    /**
+     * Returns the storage keys for per-address data. They include the SSH host, because the same URL behind another
+     * host is another cluster.
+     */
+    public List<String> places() {
+        return endpoints.stream().map(endpoint -> endpoint + sshSuffix()).toList();
+    }
+
+    /** Returns the suffix that names the SSH host after an address; empty for a direct connection. */
+    public String sshSuffix() {
+        return sshHost().map(host -> " (ssh " + host + ")").orElse("");
+    }
+
+    /** Equal for connections that share a tab: the same endpoints, SSH host, user, start, separator and permission to write. */
+    public Object identity() {
+        return List.of(
+                endpoints,
+                sshHost(),
+                credentials.map(Credentials::user),
+                start,
+                separator,
+                cautions.contains(WriteCaution.READ_ONLY));
+    }
+
+    /**
+     * Returns the start directory with a trailing slash, for use in requests: a role for {@code /app/*} may list and
+     * watch {@code /app/}, but not {@code /app}.
+     */
+    public String startRequestPath() {
+        return start().bytes().text() + "/";
+    }
+
+    /** Returns client options that pin the first cluster that responds. */
+    public ClientOptions options() {
+        return options(newIdentity());
+    }
+
+    public ClusterIdentity newIdentity() {
+        return new ClusterIdentity(startRequestPath(), scheduler());
+    }
+
+    /** Returns client options that are pinned to the given cluster. */
+    public ClientOptions options(ClusterIdentity cluster) {
+        return anyCluster().withCluster(cluster);
+    }
+
+    /** Returns client options that accept responses from any cluster. */
+    public ClientOptions anyCluster() {
+        ClientOptions options = ClientOptions.defaults()
+                .in(environment)
+                .withSeparator(separator)
+                .withTunnel(tunnel());
+        if (credentials.isPresent()) {
+            options = options.withCredentials(credentials.get());
+        }
+        return tls.isPresent()
+                ? options.withTls(tls.get().context())
+                        .withCertificateUser(tls.get().commonName())
+                : options;
+    }
+
+    /** Returns the initial state of the write rule. */
+    public ConnectionWriteRule.State writing() {
+        return cautions.contains(WriteCaution.READ_ONLY)
+                ? ConnectionWriteRule.State.READ_ONLY
+                : ConnectionWriteRule.State.ALLOWED;
+    }
+
+    /**
+     * Whether requests may be sent to this endpoint. A TLS connection is never downgraded to an advertised http URL.
+     */
+    public boolean allowsEndpoint(Endpoint member) {
+        boolean isSecure = endpoints.stream().allMatch(Endpoint::isSecure);
+        return !isSecure || member.isSecure();
+    }
+
+    /** Whether TLS is used without certificate verification, so that another server could impersonate the cluster. */
+    public boolean isUnverified() {
+        return tls.filter(files -> files.files().check() == TlsFiles.Check.OFF).isPresent()
+                && endpoints.stream().anyMatch(Endpoint::isSecure);
+    }
+}

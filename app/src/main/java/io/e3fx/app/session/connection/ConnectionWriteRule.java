@@ -1,0 +1,37 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.client.WriteRule;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Whether a connection may change anything at all. Keys are also subject to the {@code KubernetesGuard}. Thread-safe. */
+public final class ConnectionWriteRule implements WriteRule {
+    /** Whether writes are allowed, and why not. */
+    public enum State {
+        ALLOWED,
+        /** The user has asked for a read-only connection. */
+        READ_ONLY,
+        /** The keys come from a snapshot file. This state is final. */
+        SNAPSHOT
+    }
+
+    private final AtomicReference<State> state;
+
+    public ConnectionWriteRule(State first) {
+        this.state = new AtomicReference<>(first);
+    }
+
+    /** The current state. Does not block. */
+    public State currentState() {
+        return state.get();
+    }
+
+    /** Allows all writes from now on, except to a snapshot. */
+    public void allow() {
+        state.compareAndSet(State.READ_ONLY, State.ALLOWED);
+    }
+
+    @Override
+    public boolean allowsWrites() {
+        return currentState() == State.ALLOWED;
+    }
+}

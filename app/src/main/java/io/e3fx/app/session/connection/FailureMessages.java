@@ -1,0 +1,85 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.app.session.v2.V2ErrorTexts;
+import io.e3fx.keyspace.task.Messages;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnexpectedReplyException;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Describes a failure to the user and suggests a next step. Immutable. */
+public final class FailureMessages implements Function<EtcdException, String> {
+
+    private static final int NOT_FOUND = 404;
+    private static final int MISDIRECTED = 421;
+
+    private static final Pattern V3_MESSAGE = Pattern.compile("etcdserver: [a-z ]*[a-z]");
+
+    private final Messages texts;
+
+    public FailureMessages(Messages texts) {
+        this.texts = texts;
+    }
+
+    @Override
+    public String apply(EtcdException failure) {
+        return switch (failure.reason()) {
+            case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
+                failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
+            case READ_ONLY -> texts.get("problem.readOnly");
+            case UNREACHABLE -> unreachable(failure.details());
+            case NO_QUORUM -> texts.get("problem.noQuorum");
+            case OTHER_CLUSTER -> texts.get("problem.otherCluster");
+            case ROLLED_BACK -> texts.get("problem.rolledBack");
+            case NOT_ETCD ->
+                switch (failure instanceof UnexpectedReplyException reply ? reply.httpStatus() : 0) {
+                    case NOT_FOUND -> texts.get("problem.v2off");
+                    case MISDIRECTED -> texts.get("problem.host");
+                    default -> texts.get("problem.notetcd");
+                };
+            case INTERNAL -> texts.get("problem.defect", failure.details());
+            case OUTCOME_UNKNOWN -> texts.get("problem.unknown");
+        };
+    }
+
+    /** The client treats gRPC's UNAVAILABLE like a member that is down, but some members say why they are unavailable. */
+    private String unreachable(String details) {
+        if (details.contains(FailureText.NO_HTTP2)) {
+            return texts.get("problem.noHttp2");
+        }
+        if (details.contains(FailureText.EMPTY_ISSUER)) {
+            return texts.get("check.emptyIssuer");
+        }
+        Matcher reason = V3_MESSAGE.matcher(details);
+        String message = reason.find() ? reason.group() : "";
+        return NextStep.of(message)
+                .map(step -> texts.get("problem.rejected", message, texts.get(step.text())))
+                .orElseGet(() -> texts.get("problem.unreachable"));
+    }
+
+    private String rejected(EtcdError error) {
+        String message =
+                error.cause().map(cause -> error.message() + " (" + cause + ")").orElse(error.message());
+        return texts.get(
+                "problem.rejected",
+                message.replaceFirst("\\.$", ""),
+                texts.get(NextStep.of(error).text()));
+    }
+
+    private String explain(EtcdError error) {
+        String cause = error.cause().orElse("");
+        if (error.is(EtcdException.Reason.NOT_FOUND)) {
+            return texts.get(LostBytes.areIn(Bytes.of(cause)) ? "problem.100.name" : "problem.100", cause);
+        }
+        if (error.is(EtcdException.Reason.PERMISSION_DENIED) && NextStep.of(error) != NextStep.SIGN_IN_AGAIN) {
+            return texts.get(error.needsLogin() ? "problem.login" : "problem.110");
+        }
+        return V2ErrorTexts.message(error).map(name -> texts.get(name, cause)).orElseGet(() -> rejected(error));
+    }
+}

@@ -1,0 +1,49 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.RejectedException;
+import java.util.Optional;
+
+/** Reads a directory as far as its first child. */
+public final class FirstChild extends RuntimeException implements Listing {
+    private static final long serialVersionUID = 1;
+
+    private transient Optional<KeyNode> child = Optional.empty();
+
+    private FirstChild() {
+        super("one is enough", null, false, false);
+    }
+
+    public static Optional<KeyNode> of(ClusterClient client, Key directory) throws EtcdException, InterruptedException {
+        FirstChild found = new FirstChild();
+        try {
+            if (client.keys().list(directory, found).node().isEmpty()) {
+                throw RejectedException.notFound(directory);
+            }
+        } catch (FirstChild enough) {
+            return enough.child;
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void begin() {}
+
+    @Override
+    public void child(KeyNode first) {
+        child = Optional.of(first);
+        throw this;
+    }
+
+    @Override
+    public void received(long bytes) {}
+
+    @Override
+    public boolean wantsValues() {
+        return false;
+    }
+}

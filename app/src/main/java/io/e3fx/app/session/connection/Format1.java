@@ -1,0 +1,56 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.io.ByteArrayOutputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Decodes keys and values stored in format 1 of the settings and drafts. */
+public final class Format1 {
+
+    /** A byte that is not valid UTF-8 is stored as an unpaired surrogate, U+DC00 plus the byte. */
+    private static final Pattern BYTE = Pattern.compile("[\uDC80-\uDCFF]");
+
+    /** Follows each part of a path that is not in the key. */
+    private static final String MARK = "\u2060";
+
+    /** A variation selector at the start of a path selects one of {@link Key#SEPARATORS}. */
+    private static final Pattern SEPARATOR = Pattern.compile("/([\uFE01-\uFE06])" + MARK);
+
+    private static final char FIRST_SELECTOR = '\uFE00';
+
+    private Format1() {}
+
+    /** The bytes of a stored value. */
+    public static Bytes value(String stored) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Matcher escape = BYTE.matcher(stored);
+        int at = 0;
+        for (; escape.find(); at = escape.end()) {
+            bytes.writeBytes(Bytes.of(stored.substring(at, escape.start())).toArray());
+            bytes.write(stored.charAt(escape.start()));
+        }
+        return Bytes.of(bytes.toByteArray()).concat(Bytes.of(stored.substring(at)));
+    }
+
+    /** The key of a stored path. */
+    public static Key key(String stored) {
+        if (stored.equals("/")) {
+            return Key.ROOT;
+        }
+        boolean isOwn = stored.endsWith(")" + MARK);
+        String path = isOwn ? stored.substring(0, Math.max(0, stored.lastIndexOf('/'))) : stored;
+        char separator = Key.SLASH;
+        Matcher selector = SEPARATOR.matcher(path);
+        if (selector.lookingAt()) {
+            separator = Key.SEPARATORS.charAt(selector.group(1).charAt(0) - FIRST_SELECTOR);
+            path = "/" + path.substring(selector.end());
+        }
+        String text = path.replace("\u2205" + MARK, "")
+                .replaceFirst("^/" + MARK, "")
+                .replace(Key.SLASH, separator)
+                .replace("\u2215" + MARK, "/");
+        return new Key(value(text), separator, isOwn);
+    }
+}

@@ -1,0 +1,55 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.client.transport.Endpoint;
+import java.net.InetAddress;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Classifies the hosts of URLs by their text. Resolves no name, because behind an SSH tunnel the far machine does that. */
+public final class Hosts {
+
+    private static final Set<String> LOCALHOST = Set.of("localhost", "localhost.localdomain", "ip6-localhost");
+    private static final Set<InetAddress> LOCALHOST_ADDRESSES =
+            Set.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"));
+
+    private Hosts() {}
+
+    public static boolean isWildcard(String host) {
+        return literal(host).filter(InetAddress::isAnyLocalAddress).isPresent();
+    }
+
+    static boolean isLoopback(String host) {
+        return isLocalhost(host)
+                || literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    /** Whether the host is a loopback or wildcard address, whose meaning depends on the client's machine. */
+    public static boolean isRelative(String host) {
+        return isLoopback(host) || isWildcard(host);
+    }
+
+    /** Whether two endpoints denote the same host and port. */
+    public static boolean isSame(Endpoint a, Endpoint b) {
+        return a.port() == b.port()
+                && (a.host().equalsIgnoreCase(b.host()) || isAlias(a.host(), b.host()) || isAlias(b.host(), a.host()));
+    }
+
+    private static boolean isAlias(String name, String address) {
+        return isLocalhost(name)
+                && literal(address).filter(LOCALHOST_ADDRESSES::contains).isPresent();
+    }
+
+    private static boolean isLocalhost(String host) {
+        String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        return LOCALHOST.contains(name) || name.endsWith(".localhost");
+    }
+
+    private static Optional<InetAddress> literal(String host) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(host));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Retries;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Keeps periodic work alive after an unexpected exception, which is logged and becomes a failure to show. */
+public final class Polling {
+
+    private static final Duration RESTART_PAUSE = Duration.ofSeconds(3);
+
+    private Polling() {}
+
+    /** Runs one round, and turns a bug into a failure, so that the caller schedules the next one. */
+    public static <T> T read(Retries.Call<T> round) throws EtcdException, InterruptedException {
+        try {
+            return round.call();
+        } catch (RuntimeException defect) {
+            throw report(defect);
+        }
+    }
+
+    /** Runs a loop until it returns or the thread is interrupted, and restarts it after each exception. */
+    public static void supervise(Scheduler scheduler, Runnable loop, Consumer<EtcdException> failed) {
+        try {
+            while (!completes(loop, failed)) {
+                scheduler.sleep(RESTART_PAUSE);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean completes(Runnable loop, Consumer<EtcdException> failed) {
+        try {
+            loop.run();
+            return true;
+        } catch (RuntimeException defect) {
+            EtcdException problem = report(defect);
+            try {
+                failed.accept(problem);
+            } catch (RuntimeException another) {
+                var _ = report(another);
+            }
+            return false;
+        }
+    }
+
+    /** Logs the exception, unless the work was cancelled: its clients are closed then. */
+    public static EtcdException report(RuntimeException defect) {
+        Thread thread = Thread.currentThread();
+        if (!thread.isInterrupted()) {
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, defect);
+        }
+        return new ClientException(Reason.INTERNAL, defect.toString());
+    }
+}

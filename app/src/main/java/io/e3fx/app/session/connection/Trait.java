@@ -1,0 +1,27 @@
+package io.e3fx.app.session.connection;
+
+import io.e3fx.client.ApiVersion;
+import java.util.Set;
+
+/** A fact about a keyspace that features adapt to. */
+public enum Trait {
+    /** Directories are entries: they can be created, be empty and have a TTL. Otherwise they are a view of prefixes. */
+    DIRECTORIES,
+    /** Listings and watches omit names that begin with an underscore. */
+    HIDDEN_KEYS,
+    /** Keys are normalized paths and values are text. Otherwise both are arbitrary bytes. */
+    TEXT_PATHS,
+    /** A TTL can be renewed without notifying watchers. */
+    SILENT_REFRESH,
+    /** Keys expire with a lease, which has an ID. */
+    LEASES,
+    /** A role can grant any range of keys, not only a key or a prefix. */
+    RANGE_PERMISSIONS;
+
+    static Set<Trait> of(ApiVersion api) {
+        return switch (api) {
+            case V2 -> Set.of(DIRECTORIES, HIDDEN_KEYS, TEXT_PATHS, SILENT_REFRESH);
+            case V3 -> Set.of(LEASES, RANGE_PERMISSIONS);
+        };
+    }
+}

@@ -1,0 +1,14 @@
+package io.e3fx.app.session.connection;
+
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+
+/** The validity period of a certificate. */
+public record Validity(Instant notBefore, Instant notAfter) {
+
+    static Validity of(X509Certificate certificate) {
+        return new Validity(
+                certificate.getNotBefore().toInstant(),
+                certificate.getNotAfter().toInstant());
+    }
+}

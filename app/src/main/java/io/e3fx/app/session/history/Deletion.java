@@ -1,0 +1,58 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The keys that one revision deleted. Their values can be read at the revision before. Immutable.
+ *
+ * @param keys in ascending order; at least one
+ * @param omittedCount how many more keys it deleted that a filter or a limit excludes
+ */
+public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
+
+    /** A key without its value. */
+    public record DeletedKey(Key key, long deletedRevision, int valueBytes, boolean hasLease) {
+        /** The last revision at which the key existed. */
+        public long lastRevision() {
+            return deletedRevision - 1;
+        }
+    }
+
+    public Deletion {
+        keys = List.copyOf(keys);
+        if (keys.isEmpty()) {
+            throw new IllegalArgumentException("a deletion requires at least one key");
+        }
+    }
+
+    /** The bytes that all keys begin with, without a partial UTF-8 character at the end. */
+    public Bytes commonPrefix() {
+        Bytes first = keys.getFirst().key().bytes();
+        byte[] bytes = first.toArray();
+        int end = Arrays.mismatch(bytes, keys.getLast().key().bytes().toArray());
+        while (end > 0 && end < bytes.length && (bytes[end] & 0xC0) == 0x80) {
+            end--;
+        }
+        return end < 0 ? first : first.slice(0, end);
+    }
+
+    /** The keys whose displayed name contains the text, ignoring case; absent if there are none. */
+    public Optional<Deletion> matching(String text) {
+        if (text.isEmpty()) {
+            return Optional.of(this);
+        }
+        String wanted = text.toLowerCase(Locale.ROOT);
+        List<DeletedKey> matches = keys.stream()
+                .filter(deleted ->
+                        deleted.key().toString().toLowerCase(Locale.ROOT).contains(wanted))
+                .toList();
+        return matches.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Deletion(revision, matches, omittedCount + keys.size() - matches.size()));
+    }
+}

@@ -1,0 +1,84 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.app.session.history.Deletion.DeletedKey;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Groups deleted keys by the revision that last deleted them. When a limit is exceeded, drops keys of the oldest
+ * deletion, so that all other deletions stay complete. Confined to one thread.
+ */
+final class DeletionCollector {
+
+    private final int maxKeys;
+    private final long maxKeyBytes;
+    private final NavigableMap<Long, NavigableMap<Key, DeletedKey>> deletions = new TreeMap<>();
+    private final Map<Key, DeletedKey> byKey = new HashMap<>();
+    private long keyBytes;
+
+    /** The revision of the newest deletion that was truncated, or 0. */
+    private long cutRevision;
+
+    private int omittedCount;
+
+    DeletionCollector(int maxKeys, long maxKeyBytes) {
+        this.maxKeys = maxKeys;
+        this.maxKeyBytes = maxKeyBytes;
+    }
+
+    /** Processes the next event of a key. Events of different keys may arrive in any order. */
+    void accept(Event event) {
+        DeletedKey earlier = byKey.get(event.node().key());
+        if (earlier != null) {
+            remove(earlier);
+        }
+        long revision = event.node().modRevision();
+        if (event.action().isRemoval() && revision >= cutRevision) {
+            event.prevNode().ifPresent(before -> add(before, revision));
+        }
+    }
+
+    /** Newest first. */
+    List<Deletion> deletions() {
+        List<Deletion> all = new ArrayList<>();
+        deletions.forEach((revision, keys) -> all.add(
+                new Deletion(revision, List.copyOf(keys.values()), revision == cutRevision ? omittedCount : 0)));
+        return all.reversed();
+    }
+
+    /** Whether keys were dropped. */
+    boolean isCut() {
+        return cutRevision > 0;
+    }
+
+    private void add(KeyNode before, long revision) {
+        DeletedKey deleted = new DeletedKey(
+                before.key(), revision, before.value().map(Bytes::size).orElse(0), before.lease() != 0);
+        deletions.computeIfAbsent(revision, _ -> new TreeMap<>()).put(deleted.key(), deleted);
+        byKey.put(deleted.key(), deleted);
+        keyBytes += deleted.key().bytes().size();
+        while (byKey.size() > maxKeys || keyBytes > maxKeyBytes) {
+            DeletedKey dropped = deletions.firstEntry().getValue().lastEntry().getValue();
+            omittedCount = dropped.deletedRevision() == cutRevision ? omittedCount + 1 : 1;
+            cutRevision = dropped.deletedRevision();
+            remove(dropped);
+        }
+    }
+
+    private void remove(DeletedKey deleted) {
+        byKey.remove(deleted.key());
+        keyBytes -= deleted.key().bytes().size();
+        deletions.computeIfPresent(deleted.deletedRevision(), (_, keys) -> {
+            keys.remove(deleted.key());
+            return keys.isEmpty() ? null : keys;
+        });
+    }
+}

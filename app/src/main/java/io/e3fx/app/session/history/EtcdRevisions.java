@@ -1,0 +1,61 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.v3.V3Client;
+import java.util.function.Function;
+
+/** The revisions that a v3 cluster has not compacted. Thread-safe. */
+public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys) implements PastRevisions {
+
+    @Override
+    public long current() throws EtcdException, InterruptedException {
+        return client.confirm().etcdIndex().orElse(1);
+    }
+
+    @Override
+    public Availability availability(long revision) throws EtcdException, InterruptedException {
+
+        long current = current();
+        if (revision > current) {
+            return new Availability.Future(current);
+        }
+        return isCompacted(revision)
+                ? new Availability.Compacted(oldest(revision, current), current)
+                : new Availability.Available(current);
+    }
+
+    @Override
+    public KeyAccess keysAt(long revision) {
+        return keys.apply(client.at(revision));
+    }
+
+    /** A binary search, because the error of a range request does not name the compacted revision. */
+    private long oldest(long compacted, long current) throws EtcdException, InterruptedException {
+        long low = compacted;
+        long high = current;
+        while (high - low > 1) {
+            long middle = low + (high - low) / 2;
+            if (isCompacted(middle)) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return high;
+    }
+
+    private boolean isCompacted(long revision) throws EtcdException, InterruptedException {
+        try {
+            var _ = client.at(revision).confirm();
+            return false;
+        } catch (RejectedException rejected) {
+            if (rejected.is(Reason.COMPACTED)) {
+                return true;
+            }
+            throw rejected;
+        }
+    }
+}

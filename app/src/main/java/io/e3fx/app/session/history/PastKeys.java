@@ -1,0 +1,151 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.kv.Watch;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The history of keys in the cluster's newest {@code maxRevisions}. Each method blocks until it has read them or is
+ * interrupted. Thread-safe.
+ */
+public final class PastKeys {
+
+    /** Limits a result to the newest changes; a longer list would be impractical to read. */
+    private static final Subtree.Bounds BOUNDS = new Subtree.Bounds(10_000, 16L << 20);
+
+    /** How many deleted keys are listed; each takes about 200 bytes plus its name. */
+    public static final int MAX_DELETED_KEYS = 250_000;
+
+    /** The maximum total size of the listed key names. */
+    public static final int MAX_DELETED_KEY_MIB = 32;
+
+    /**
+     * The deletions that were found. Immutable.
+     *
+     * @param deletions newest first
+     * @param coverage the revisions that were searched
+     * @param isCut whether a limit was reached, so that the oldest deletions are incomplete or missing
+     */
+    public record Deletions(List<Deletion> deletions, Coverage coverage, boolean isCut) {
+        public Deletions {
+            deletions = List.copyOf(deletions);
+        }
+    }
+
+    /**
+     * The changes that were found. Immutable.
+     *
+     * @param changes newest first
+     * @param coverage the revisions that were searched
+     * @param isCut whether older changes were omitted because of a limit
+     */
+    public record Changes(List<Event> changes, Coverage coverage, boolean isCut) {
+        public Changes {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    private final KeyAccess keys;
+    private final KeyHistory history;
+
+    public PastKeys(KeyAccess keys, KeyHistory history) {
+        this.keys = keys;
+        this.history = history;
+    }
+
+    /**
+     * Returns the versions of a key, newest first, without previous values. The last one is the version at the start of
+     * the searched revisions.
+     */
+    public Changes versions(Key key, long maxRevisions) throws EtcdException, InterruptedException {
+        Newest<Long> newest = new Newest<>();
+        Coverage coverage = history.past(key, Watch.Scope.KEY, maxRevisions, event -> {
+            if (newest.isEmpty()) {
+                event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
+            }
+            newest.add(index(event), new Event(event.action(), event.node(), Optional.empty()));
+        });
+        if (newest.isEmpty()) {
+            // The key has not changed in the searched revisions.
+            keys.read(key)
+                    .node()
+                    .filter(now -> now.value().isPresent())
+                    .ifPresent(now -> newest.add(now.modRevision(), version(now)));
+        }
+        return newest.found(coverage);
+    }
+
+    /** All changes of a key or directory, each with the value before it. */
+    public Changes changes(Watch place, long maxRevisions) throws EtcdException, InterruptedException {
+        Newest<Map.Entry<Long, Key>> newest = new Newest<>();
+        return newest.found(history.past(
+                place.key(),
+                place.scope(),
+                maxRevisions,
+                event -> newest.add(Map.entry(index(event), event.node().key()), event)));
+    }
+
+    /** The keys at or below a path that do not exist now, grouped by their last deletion. */
+    public Deletions deleted(Key path, long maxRevisions) throws EtcdException, InterruptedException {
+        DeletionCollector collector = new DeletionCollector(MAX_DELETED_KEYS, (long) MAX_DELETED_KEY_MIB << 20);
+
+        Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
+        return new Deletions(collector.deletions(), coverage, collector.isCut());
+    }
+
+    private static Event version(KeyNode node) {
+        boolean isNew = node.createRevision() == node.modRevision();
+        return new Event(isNew ? Action.CREATE : Action.SET, node, Optional.empty());
+    }
+
+    private static long index(Event event) {
+        return event.node().modRevision();
+    }
+
+    /** The newest changes, within bounds. Confined to one thread. */
+    private static final class Newest<K> {
+        private final Map<K, Event> changes = new LinkedHashMap<>();
+        private long bytes;
+        private boolean isCut;
+
+        boolean isEmpty() {
+            return changes.isEmpty();
+        }
+
+        void add(K name, Event event) {
+            changes.put(name, event);
+            bytes += size(event);
+            while (changes.size() > BOUNDS.maxNodes() || (bytes > BOUNDS.maxValueBytes() && changes.size() > 1)) {
+                remove(changes.keySet().iterator().next());
+                isCut = true;
+            }
+        }
+
+        void remove(K name) {
+            Event removed = changes.remove(name);
+            if (removed != null) {
+                bytes -= size(removed);
+            }
+        }
+
+        Changes found(Coverage coverage) {
+            return new Changes(List.copyOf(changes.values()).reversed(), coverage, isCut);
+        }
+
+        private static long size(Event event) {
+            return Subtree.valueBytes(event.node())
+                    + event.prevNode().map(Subtree::valueBytes).orElse(0L);
+        }
+    }
+}

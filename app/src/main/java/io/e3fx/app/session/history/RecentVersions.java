@@ -1,0 +1,94 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The newest versions of a v3 key. Each older one costs one point read at an earlier revision; a watch from the past, as in
+ * {@link PastKeys}, would have etcd scan all revisions since. Immutable.
+ *
+ * @param versions newest first, without gaps
+ * @param end why there are no more
+ */
+public record RecentVersions(List<KeyNode> versions, End end) {
+
+    /** How many versions are kept, including the current one. */
+    public static final int MAX_VERSIONS = 5;
+
+    /** No further version is read once the values have this total size. */
+    static final long MAX_VALUE_BYTES = 1L << 20;
+
+    /** The reason why no older version is listed. */
+    public enum End {
+        /** The oldest listed version created the key. */
+        CREATED,
+        /** Older versions exceed the limits. */
+        LIMIT,
+        /** Older versions have not been read yet. */
+        PENDING,
+        COMPACTED,
+        FAILED
+    }
+
+    public RecentVersions {
+        versions = List.copyOf(versions);
+    }
+
+    /** Only the current version. */
+    public static RecentVersions of(KeyNode current) {
+        return limited(List.of(current));
+    }
+
+    /**
+     * Updates the history with the key's current version. Starts over unless that is the newest known version or its
+     * direct successor.
+     */
+    public RecentVersions then(KeyNode current) {
+        KeyNode newest = versions.getFirst();
+        if (!newest.key().equals(current.key()) || newest.createRevision() != current.createRevision()) {
+            return of(current);
+        }
+        if (newest.modRevision() == current.modRevision()) {
+            return this;
+        }
+        if (newest.version() + 1 != current.version()) {
+            return of(current);
+        }
+        RecentVersions next =
+                limited(Stream.concat(Stream.of(current), versions.stream()).toList());
+        return next.end == End.PENDING && end == End.COMPACTED ? new RecentVersions(next.versions, end) : next;
+    }
+
+    /** Reads the pending versions. Blocks. */
+    public RecentVersions complete(PastRevisions revisions) throws InterruptedException {
+        RecentVersions known = this;
+        while (known.end == End.PENDING) {
+            KeyNode oldest = known.versions.getLast();
+            try {
+                List<KeyNode> found = revisions.keysAt(oldest.modRevision() - 1).readAll(List.of(oldest.key()));
+                known = found.isEmpty()
+                        ? new RecentVersions(known.versions, End.FAILED)
+                        : limited(Stream.concat(known.versions.stream(), found.stream())
+                                .toList());
+            } catch (EtcdException failure) {
+                return new RecentVersions(known.versions, failure.is(Reason.COMPACTED) ? End.COMPACTED : End.FAILED);
+            }
+        }
+        return known;
+    }
+
+    private static RecentVersions limited(List<KeyNode> all) {
+        List<KeyNode> versions = all.stream().limit(MAX_VERSIONS).toList();
+        KeyNode oldest = versions.getLast();
+        if (oldest.modRevision() == oldest.createRevision()) {
+            return new RecentVersions(versions, End.CREATED);
+        }
+        boolean isFull = versions.size() == MAX_VERSIONS
+                || versions.stream().mapToLong(Subtree::valueBytes).sum() >= MAX_VALUE_BYTES;
+        return new RecentVersions(versions, isFull ? End.LIMIT : End.PENDING);
+    }
+}

@@ -1,0 +1,250 @@
+package io.e3fx.app.session.maintenance;
+
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.RejectedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Runs maintenance operations on the members. Methods block, possibly for minutes. Thread-safe. */
+public final class ClusterMaintenance {
+
+    /**
+     * A member and its database status. Immutable.
+     *
+     * @param status absent if the member does not respond or denies this user
+     */
+    public record MemberReport(ObservedMember member, Optional<Maintenance.Status> status, OptionalLong quotaBytes) {}
+
+    /**
+     * The database status of all members. Immutable.
+     *
+     * @param isRejected whether a member rejected the status request
+     */
+    public record Overview(List<MemberReport> members, boolean isRejected) {
+
+        /** The overview before the first request. */
+        public static final Overview NOTHING = new Overview(List.of(), false);
+
+        public Overview {
+            members = List.copyOf(members);
+        }
+
+        /** The alarms of all members. */
+        public List<Alarm> alarms() {
+            return members.stream()
+                    .flatMap(report -> report.status().stream())
+                    .flatMap(status -> status.alarms().stream())
+                    .distinct()
+                    .toList();
+        }
+
+        /** Whether any member has reported its status to this user. */
+        public boolean hasStatus() {
+            return members.stream().anyMatch(report -> report.status().isPresent());
+        }
+    }
+
+    /** Receives the progress of a long operation and can cancel it. Called on the operation's thread. */
+    public interface Monitor {
+
+        /** Whether the user has cancelled the operation. Checked before each step. */
+        boolean isCancelled();
+
+        /**
+         * Reports progress.
+         *
+         * @param member the member being processed
+         * @param share the completed fraction of the whole operation, from 0 to 1
+         */
+        void at(String member, double share);
+    }
+
+    /** How an operation ended if none of its requests failed. Immutable. */
+    public sealed interface Outcome {
+
+        record Done() implements Outcome {}
+
+        /** The user cancelled the operation. */
+        record Cancelled() implements Outcome {}
+
+        /** The file could not be written. */
+        record NotWritten(String details) implements Outcome {}
+
+        /** Nothing was done, because these members are needed and not available. */
+        record Unreachable(List<ObservedMember> members) implements Outcome {}
+
+        /**
+         * A verified snapshot is in the file.
+         *
+         * @param isCurrent whether it is known to hold all writes that were acknowledged before the download
+         */
+        record Saved(Path file, String member, long revision, boolean isCurrent) implements Outcome {}
+
+        /** Nothing was saved, because the member's snapshot is older than the cluster's data. */
+        record Outdated(String member, long revision, long clusterRevision) implements Outcome {}
+
+        /** Nothing was saved, because the member's snapshot failed verification. */
+        record Corrupt(String member, String details) implements Outcome {}
+
+        /** The space is reclaimed, but this member still exceeds its quota, so no alarm was disarmed. */
+        record OverQuota(String member, long bytes, long quotaBytes) implements Outcome {}
+
+        /** The space is reclaimed and NOSPACE is disarmed; without a known quota, it may come back with the next write. */
+        record Disarmed(boolean isQuotaKnown) implements Outcome {}
+    }
+
+    /** The size of a member's database before and after defragmentation. */
+    public record Defragmented(String member, long bytesBefore, long bytesAfter) {}
+
+    /** The members' space quotas, which Status reports only since etcd 3.6. Absent where unknown. */
+    public interface Quotas {
+        /** Returns the last known quota without blocking. */
+        OptionalLong cached(ObservedMember member);
+
+        /** Reads the quota from the member. */
+        OptionalLong read(ObservedMember member) throws InterruptedException;
+    }
+
+    private interface Work {
+        Outcome run() throws EtcdException, IOException, InterruptedException;
+    }
+
+    private final Maintenance maintenance;
+    private final Maintenance polls;
+    private final Quotas quotas;
+
+    /**
+     * Uses separate clients for operations and for status requests.
+     *
+     * @param polls sends status requests, with short timeouts
+     */
+    public ClusterMaintenance(Maintenance maintenance, Maintenance polls, Quotas quotas) {
+        this.quotas = quotas;
+        this.maintenance = maintenance;
+        this.polls = polls;
+    }
+
+    /** Requests the status of every member that is up. */
+    public Overview readOverview(ObservedCluster cluster) {
+        List<MemberReport> members = new ArrayList<>();
+        boolean isRejected = false;
+        for (ObservedMember member : cluster.members()) {
+            Optional<Maintenance.Status> status = Optional.empty();
+            try {
+                if (member.observedState().isUp()) {
+                    status = Optional.of(polls.status(endpoint(member)));
+                }
+            } catch (RejectedException _) {
+                isRejected = true;
+            } catch (EtcdException _) {
+                // The member is listed without a status.
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            members.add(new MemberReport(member, status, quotas.cached(member)));
+        }
+        return new Overview(members, isRejected);
+    }
+
+    /** Compacts the history before the given revision. Also succeeds if it is already compacted. */
+    public Outcome compact(long index) throws EtcdException {
+        return run(() -> {
+            try {
+                maintenance.compact(index);
+            } catch (RejectedException rejected) {
+                if (!rejected.is(Reason.COMPACTED)) {
+                    throw rejected;
+                }
+            }
+            return new Outcome.Done();
+        });
+    }
+
+    public Outcome disarm(List<Alarm> alarms) throws EtcdException {
+        return run(() -> {
+            for (Alarm alarm : alarms) {
+                maintenance.disarm(alarm);
+            }
+            return new Outcome.Done();
+        });
+    }
+
+    /** Transfers leadership to the given member. */
+    public Outcome moveLeader(ObservedCluster cluster, ObservedMember next) throws EtcdException {
+        MaintenanceMembers members = new MaintenanceMembers(cluster);
+        if (members.leaderCandidates().stream().noneMatch(member -> member.id().equals(next.id()))) {
+            return new Outcome.Unreachable(members.skipped());
+        }
+        return run(() -> {
+            maintenance.moveLeader(endpoint(cluster.leader().orElseThrow()), next.id());
+            return new Outcome.Done();
+        });
+    }
+
+    /**
+     * Defragments the {@linkplain MaintenanceMembers#ready ready} members one at a time. Stops at the first failure.
+     *
+     * @param done receives the result of each member
+     */
+    public Outcome defragment(ObservedCluster cluster, List<Defragmented> done, Monitor monitor) throws EtcdException {
+        MaintenanceMembers choice = new MaintenanceMembers(cluster);
+        List<ObservedMember> members = choice.ready();
+        if (members.isEmpty()) {
+            return new Outcome.Unreachable(choice.skipped());
+        }
+        return run(() -> {
+            for (int i = 0; i < members.size(); i++) {
+                if (monitor.isCancelled()) {
+                    return new Outcome.Cancelled();
+                }
+                ObservedMember member = members.get(i);
+                monitor.at(member.name(), (double) i / members.size());
+                done.add(SpaceReclaim.defragment(maintenance, member));
+            }
+            return new Outcome.Done();
+        });
+    }
+
+    /**
+     * Compacts to a revision, defragments one member at a time with the leader last, and disarms NOSPACE unless a
+     * member is still over its quota. Stops at the first failure.
+     *
+     * @param done receives the result of each member
+     */
+    public Outcome reclaim(ObservedCluster cluster, long revision, List<Defragmented> done, Monitor monitor)
+            throws EtcdException {
+        return run(() -> new SpaceReclaim(maintenance, quotas, monitor).run(cluster, revision, done));
+    }
+
+    /** Saves the cluster's database. An existing file is replaced only by a complete and verified snapshot. */
+    public Outcome snapshot(ObservedCluster cluster, Path file, Monitor monitor) throws EtcdException {
+        return run(() ->
+                new SnapshotDownload(maintenance, file.toAbsolutePath(), monitor).run(new MaintenanceMembers(cluster)));
+    }
+
+    private static Outcome run(Work work) throws EtcdException {
+        try {
+            return work.run();
+        } catch (IOException failure) {
+            return new Outcome.NotWritten(String.valueOf(failure.getMessage()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Outcome.Cancelled();
+        }
+    }
+
+    /** Members that are up have an address. */
+    static Endpoint endpoint(ObservedMember member) {
+        return new Endpoint(member.clientUrl().orElseThrow());
+    }
+}

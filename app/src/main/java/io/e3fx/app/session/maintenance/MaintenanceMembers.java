@@ -1,0 +1,59 @@
+package io.e3fx.app.session.maintenance;
+
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Chooses the members for every maintenance operation. A learner rejects these requests, and a member without a leader
+ * responds with old data, so both are skipped like those that do not respond. Immutable.
+ */
+public record MaintenanceMembers(ObservedCluster cluster) {
+
+    /** The voters that are connected to the leader. The leader is last, because maintenance may block a member. */
+    public List<ObservedMember> ready() {
+        return cluster.voters().stream()
+                .filter(member -> member.observedState().isConnected())
+                .sorted(Comparator.comparing(member -> member.observedState() == ObservedState.LEADER))
+                .toList();
+    }
+
+    /** All members that are not {@link #ready}. */
+    public List<ObservedMember> skipped() {
+        List<ObservedMember> ready = ready();
+        return cluster.members().stream()
+                .filter(member -> !ready.contains(member))
+                .toList();
+    }
+
+    /** The skipped voters that have a database. */
+    public List<ObservedMember> missingVoters() {
+        return skipped().stream()
+                .filter(member -> !member.isLearner() && member.observedState() != ObservedState.UNSTARTED)
+                .toList();
+    }
+
+    /** The members that can take over from the leader; none without a leader that responds. */
+    public List<ObservedMember> leaderCandidates() {
+        Optional<ObservedMember> leader = cluster.leader();
+        return ready().stream()
+                .filter(member -> leader.isPresent() && !leader.get().equals(member))
+                .toList();
+    }
+
+    /**
+     * The members to try for a snapshot, best first. Without quorum these are all voters that respond, by their revision.
+     */
+    public List<ObservedMember> snapshotSources(boolean hasQuorum) {
+        if (hasQuorum && !ready().isEmpty()) {
+            return ready();
+        }
+        return cluster.voters().stream()
+                .filter(member -> member.observedState().isUp())
+                .sorted(Comparator.comparingLong(member -> -member.etcdIndex().orElse(0)))
+                .toList();
+    }
+}

@@ -1,0 +1,114 @@
+package io.e3fx.app.session.maintenance;
+
+import io.e3fx.app.session.members.ObservedMember;
+import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
+
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The steps of {@link ClusterMaintenance#snapshot}. etcd sends a member's own database, however old it is. */
+record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
+
+    Outcome run(MaintenanceMembers members) throws EtcdException, IOException, InterruptedException {
+        OptionalLong required = clusterRevision();
+        List<ObservedMember> sources = members.snapshotSources(required.isPresent());
+        Outcome result = new Outcome.Unreachable(members.skipped());
+        for (ObservedMember member : sources) {
+            if (monitor.isCancelled()) {
+                return new Outcome.Cancelled();
+            }
+            try {
+                if (required.isPresent()) {
+                    maintenance.catchUp(endpoint(member));
+                }
+                result = save(member, required);
+                if (!(result instanceof Outcome.Outdated)) {
+                    return result;
+                }
+            } catch (UnavailableException failure) {
+                if (member.equals(sources.getLast())) {
+                    throw failure;
+                }
+            }
+        }
+        return result;
+    }
+
+    /** Absent if the cluster serves no linearizable read, which is when a backup is needed most. */
+    private OptionalLong clusterRevision() throws RejectedException, InterruptedException {
+        try {
+            return maintenance.revision();
+        } catch (EtcdException failure) {
+            if (failure instanceof RejectedException rejected && rejected.is(Reason.PERMISSION_DENIED)) {
+                throw rejected;
+            }
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Replaces the file only with a verified snapshot. */
+    private Outcome save(ObservedMember member, OptionalLong required)
+            throws EtcdException, IOException, InterruptedException {
+        Path unverified = file.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
+        try {
+            if (!download(member, unverified)) {
+                return new Outcome.Cancelled();
+            }
+            long revision;
+            try (SnapshotFile snapshot = SnapshotFile.open(unverified, _ -> {})) {
+                if (!snapshot.hasHash()) {
+                    return new Outcome.Corrupt(member.name(), "no SHA-256");
+                }
+                revision = snapshot.info().revision();
+            }
+            if (revision < required.orElse(0)) {
+                return new Outcome.Outdated(member.name(), revision, required.orElseThrow());
+            }
+            AtomicFile.rename(unverified, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            return new Outcome.Saved(file, member.name(), revision, required.isPresent());
+        } catch (SnapshotException corrupt) {
+            return new Outcome.Corrupt(member.name(), String.valueOf(corrupt.getMessage()));
+        } catch (ClosedByInterruptException _) {
+            return new Outcome.Cancelled();
+        } finally {
+            Files.deleteIfExists(unverified);
+        }
+    }
+
+    /** Returns false if the download was cancelled. */
+    private boolean download(ObservedMember member, Path target) throws EtcdException, IOException, InterruptedException {
+        try (AtomicFile partial = AtomicFile.open(target)) {
+            OutputStream out = partial.out();
+            AtomicLong written = new AtomicLong();
+            maintenance.snapshot(endpoint(member), (bytes, remaining) -> {
+                out.write(bytes);
+                long size = written.addAndGet(bytes.length);
+                monitor.at(member.name(), (double) size / Math.max(1, size + remaining));
+                return !monitor.isCancelled();
+            });
+            if (monitor.isCancelled()) {
+                return false;
+            }
+            partial.commit();
+            return true;
+        }
+    }
+}

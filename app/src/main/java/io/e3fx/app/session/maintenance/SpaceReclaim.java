@@ -1,0 +1,86 @@
+package io.e3fx.app.session.maintenance;
+
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
+
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Quotas;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.RejectedException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** The steps of {@link ClusterMaintenance#reclaim}. */
+record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
+
+    ClusterMaintenance.Outcome run(ObservedCluster cluster, long revision, List<Defragmented> done)
+            throws EtcdException, InterruptedException {
+        MaintenanceMembers members = new MaintenanceMembers(cluster);
+        // Defragmenting blocks a member, which may cost the quorum while another voter is missing.
+        List<ObservedMember> missing = members.missingVoters();
+        if (!missing.isEmpty()) {
+            return new ClusterMaintenance.Outcome.Unreachable(missing);
+        }
+        // Compaction is irreversible, and useless to a user who may not defragment.
+        maintenance.requireRoot();
+        List<ObservedMember> voters = members.ready();
+        for (int i = 0; i < voters.size() && !monitor.isCancelled(); i++) {
+            monitor.at(voters.get(i).name(), (double) i / voters.size());
+            compact(voters.get(i), revision);
+            done.add(defragment(maintenance, voters.get(i)));
+        }
+        return monitor.isCancelled()
+                ? new ClusterMaintenance.Outcome.Cancelled()
+                : disarm(cluster.members().stream()
+                        .filter(member -> member.observedState().isConnected())
+                        .toList());
+    }
+
+    static Defragmented defragment(Maintenance maintenance, ObservedMember member)
+            throws EtcdException, InterruptedException {
+        long before = maintenance.status(endpoint(member)).bytes();
+        maintenance.defragment(endpoint(member));
+        return new Defragmented(
+                member.name(), before, maintenance.status(endpoint(member)).bytes());
+    }
+
+    /** The first call compacts the cluster; each further one waits until its member has caught up with that. */
+    private void compact(ObservedMember member, long revision) throws EtcdException, InterruptedException {
+        try {
+            maintenance.compactPhysically(endpoint(member), revision);
+        } catch (RejectedException rejected) {
+            if (!rejected.is(Reason.COMPACTED)) {
+                throw rejected;
+            }
+        }
+    }
+
+    private ClusterMaintenance.Outcome disarm(List<ObservedMember> members) throws EtcdException, InterruptedException {
+        Set<Alarm> alarms = new LinkedHashSet<>();
+        boolean isQuotaKnown = true;
+        for (ObservedMember member : members) {
+            Maintenance.Status status = maintenance.status(endpoint(member));
+            OptionalLong quota = quotas.read(member);
+            if (quota.isPresent() && status.bytes() >= quota.getAsLong()) {
+                return new ClusterMaintenance.Outcome.OverQuota(member.name(), status.bytes(), quota.getAsLong());
+            }
+            isQuotaKnown &= quota.isPresent();
+            status.alarms().stream()
+                    .filter(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)
+                    .forEach(alarms::add);
+        }
+        for (Alarm alarm : alarms) {
+            maintenance.disarm(alarm);
+        }
+        return alarms.isEmpty()
+                ? new ClusterMaintenance.Outcome.Done()
+                : new ClusterMaintenance.Outcome.Disarmed(isQuotaKnown);
+    }
+}

@@ -1,0 +1,71 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.connection.Clients;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.v3.V3Client;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Probes over the v3 API, whichever keyspace the session shows: both share one Raft log. Connects on first use. */
+public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
+
+    private final ClientOptions options;
+    private final ClusterIdentity cluster;
+    private volatile List<Endpoint> endpoints;
+    private @Nullable V3Client client;
+    private boolean isClosed;
+
+    /** The options must not include the session's cluster identity, because it may track v2 indexes. */
+    public EtcdWriteProbe(List<Endpoint> endpoints, ClientOptions options, ClusterIdentity cluster) {
+        this.endpoints = endpoints;
+        this.options = options;
+        this.cluster = cluster;
+    }
+
+    public void use(List<Endpoint> all) {
+        endpoints = all;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return endpoints;
+    }
+
+    @Override
+    public Duration send(Endpoint endpoint) throws EtcdException, InterruptedException {
+        V3Client member = client().via(endpoint);
+        // Another cluster may have taken over the port.
+        Optional<String> id = member.members().clusterId();
+        if (id.isEmpty() || !id.equals(cluster.id())) {
+            throw new ClientException(Reason.OTHER_CLUSTER, endpoint.toString());
+        }
+        long startNanos = options.scheduler().nanoTime();
+        member.commitNoOp();
+        return options.scheduler().since(startNanos);
+    }
+
+    private synchronized V3Client client() throws InterruptedException {
+        if (isClosed) {
+            throw new InterruptedException("the session is closed");
+        }
+        if (client == null) {
+            client = Clients.v3(endpoints, options);
+        }
+        return client;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (client != null) {
+            client.close();
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.connection.Validity;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Member properties that rarely change and are expensive to read. Each is absent if it could not be read.
+ *
+ * @param quotaBytes the space quota; {@link Long#MAX_VALUE} if disabled
+ * @param certificate the validity of the certificate presented at the client URL
+ */
+public record MemberFacts(OptionalLong quotaBytes, Optional<Validity> certificate) {}

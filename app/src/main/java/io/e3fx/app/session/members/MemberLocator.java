@@ -1,0 +1,313 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Hosts;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberPoller.Response;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Determines the address of each member. Nothing else in the app turns an advertised URL into an address to connect to.
+ * Separate clusters started with the same flags have equal IDs, so an ID can rule an address out, but never confirms
+ * it.
+ * <ol>
+ * <li>A member that has responded at an address that the user entered is contacted only there, even while that address
+ *     is down.
+ * <li>Any other member is contacted at its {@link AddressMap} entry, or at an advertised URL.
+ * <li>A loopback or wildcard URL is used only if another member on the same machine responds at an entered address that
+ *     matches its advertised host and port, which shows that ports are not remapped.
+ * <li>Once a {@link TwinCheck} has found another cluster at an advertised URL, only entered and mapped addresses are
+ *     used.
+ * </ol>
+ *
+ * <p>Behind an SSH tunnel, both entered and advertised addresses are relative to the SSH host, so the same rules hold.
+ * Used by one thread.
+ */
+public final class MemberLocator {
+
+    private static final int MAX_URLS_PER_MEMBER = 8;
+
+    /** A gRPC proxy lists itself with this ID, and responds with that of a member behind it. */
+    private static final String PROXY_ID = "0";
+
+    /**
+     * The location of a member.
+     *
+     * @param address where the member responds; otherwise its last known or user-entered address
+     */
+    public record Location(Member member, Optional<Endpoint> address, Optional<Response> response, MemberRoute.Kind route) {}
+
+    /**
+     * The result of one round of probes.
+     *
+     * @param responses by the address that was probed, which includes all entered ones
+     */
+    public record Round(List<Location> locations, Map<Endpoint, Optional<Response>> responses) {
+
+        Optional<Response> at(Endpoint address) {
+            return responses.getOrDefault(address, Optional.empty());
+        }
+    }
+
+    private final ConnectionSettings access;
+    private final FanOut.Poll<Endpoint, Optional<Response>> prober;
+    private final TwinCheck twins;
+
+    /** The member that responded last at each entered address. */
+    private final Map<Endpoint, Member> anchors = new HashMap<>();
+
+    /** Entered addresses at which several members have responded, such as that of a load balancer. */
+    private final Set<Endpoint> shared = new HashSet<>();
+
+    private final Map<String, Endpoint> lastAddresses = new HashMap<>();
+
+    /** Addresses that the user has mapped, or that have passed the {@link TwinCheck}. */
+    private final Set<Endpoint> admitted;
+
+    private boolean hasFoundTwin;
+
+    public MemberLocator(ConnectionSettings access, FanOut.Poll<Endpoint, Optional<Response>> prober, TwinCheck twins) {
+        this.twins = twins;
+        this.admitted = new HashSet<>(access.addresses().reachable().values());
+        this.access = access;
+        this.prober = prober;
+    }
+
+    /** Probes the entered and the known addresses, and then the other addresses of members that were not found. Blocks. */
+    public Round locate(List<Member> members) throws InterruptedException {
+        Map<Endpoint, Optional<Response>> responses = new HashMap<>();
+        Round round = new Round(List.of(), responses);
+        probe(Stream.concat(access.endpoints().stream(), members.stream().flatMap(this::lastAddress)), responses);
+        access.endpoints().forEach(entered -> round.at(entered).ifPresent(found -> anchor(entered, found, members)));
+        Optional<Endpoint> reference = Stream.concat(access.endpoints().stream(), responses.keySet().stream())
+                .filter(trusted -> round.at(trusted).isPresent())
+                .findFirst();
+        // Until an entered address responds, it is unknown which member it belongs to.
+        if (reference.isPresent() || !anchors.isEmpty()) {
+            List<Endpoint> untried = members.stream()
+                    .map(member -> new Candidates(member, candidates(member, members)))
+                    .filter(each -> each.find(round).isEmpty())
+                    .flatMap(each -> each.addresses().stream())
+                    .filter(address -> !responses.containsKey(address))
+                    .toList();
+            probe(admit(untried, reference), responses);
+        }
+        List<Location> locations = members.stream()
+                .map(member -> locate(new Candidates(member, candidates(member, members)), round))
+                .toList();
+        if (!members.isEmpty()) {
+            lastAddresses.clear();
+            locations.forEach(location -> location.address()
+                    .ifPresent(address -> lastAddresses.put(location.member().id(), address)));
+        }
+        return new Round(locations, Map.copyOf(responses));
+    }
+
+    /**
+     * Returns the addresses that may be probed now. Each must first pass the twin check, unless an entered address is
+     * also an advertised one.
+     */
+    private Stream<Endpoint> admit(List<Endpoint> addresses, Optional<Endpoint> reference) throws InterruptedException {
+        if (access.endpoints().stream().anyMatch(this::isAdvertised)) {
+            return addresses.stream();
+        }
+        if (reference.isPresent()) {
+            List<Endpoint> unchecked = addresses.stream()
+                    .filter(address -> !admitted.contains(address))
+                    .toList();
+            List<TwinCheck.Verdict> verdicts =
+                    FanOut.poll(access.scheduler(), unchecked, address -> twins.check(reference.get(), address));
+            hasFoundTwin |= verdicts.contains(TwinCheck.Verdict.TWIN);
+            for (int i = 0; i < unchecked.size(); i++) {
+                if (!hasFoundTwin && verdicts.get(i) == TwinCheck.Verdict.PLAUSIBLE) {
+                    admitted.add(unchecked.get(i));
+                }
+            }
+        }
+        return addresses.stream().filter(admitted::contains);
+    }
+
+    private Stream<Endpoint> lastAddress(Member member) {
+        return Stream.ofNullable(lastAddresses.get(member.id()));
+    }
+
+    /** Probes concurrently, because each address that is out of reach takes the whole timeout. */
+    private void probe(Stream<Endpoint> addresses, Map<Endpoint, Optional<Response>> responses)
+            throws InterruptedException {
+        List<Endpoint> pending = addresses
+                .distinct()
+                .filter(address -> !responses.containsKey(address))
+                .toList();
+        FanOut.poll(access.scheduler(), pending, address -> Map.entry(address, prober.of(address)))
+                .forEach(entry -> responses.put(entry.getKey(), entry.getValue()));
+    }
+
+    private void anchor(Endpoint entered, Response response, List<Member> members) {
+        members.stream()
+                .filter(member -> member.id().equals(response.memberId())
+                        || (members.size() == 1 && member.id().equals(PROXY_ID)))
+                .findFirst()
+                .ifPresent(member -> {
+                    if (belongsToAnother(entered, member, members)) {
+                        shared.add(entered);
+                    }
+                    anchors.put(entered, member);
+                });
+    }
+
+    private boolean belongsToAnother(Endpoint address, Member member, List<Member> members) {
+        Member anchor = anchors.get(address);
+        return anchor != null
+                && !anchor.id().equals(member.id())
+                && members.stream().anyMatch(listed -> listed.id().equals(anchor.id()));
+    }
+
+    /** The addresses at which a member may be probed, in order of preference. */
+    private record Candidates(Member member, List<Endpoint> addresses) {
+
+        Optional<Endpoint> find(Round round) {
+            return addresses.stream()
+                    .filter(address -> round.at(address).filter(this::isOwn).isPresent())
+                    .findFirst();
+        }
+
+        /** A learner does not reveal its ID to a user who may not call Status. */
+        private boolean isOwn(Response response) {
+            return response.memberId().equals(member.id())
+                    || response.memberId().isEmpty()
+                    || member.id().equals(PROXY_ID);
+        }
+    }
+
+    private Location locate(Candidates candidates, Round round) {
+        Member member = candidates.member();
+        // The next request to a shared address may reach another member, so it is the last resort.
+        Optional<Endpoint> found = candidates.find(round).or(() -> new Candidates(member, entered(member)).find(round));
+        Optional<Endpoint> address = found.or(() -> Stream.concat(lastAddress(member), access.endpoints().stream())
+                .filter(candidates.addresses()::contains)
+                .filter(silent -> round.at(silent).isEmpty())
+                .findFirst());
+        return new Location(member, address, found.flatMap(round::at), route(candidates, address));
+    }
+
+    private MemberRoute.Kind route(Candidates candidates, Optional<Endpoint> address) {
+        List<Endpoint> advertised = advertised(candidates.member());
+        if (address.filter(access.endpoints()::contains).isPresent()) {
+            return advertised.stream().anyMatch(url -> leadsTo(url, address.get()))
+                    ? MemberRoute.Kind.ADVERTISED
+                    : MemberRoute.Kind.ENTERED;
+        }
+        if (!candidates.addresses().isEmpty()) {
+            return MemberRoute.Kind.ADVERTISED;
+        }
+        return advertised.stream().anyMatch(access::allowsEndpoint) ? MemberRoute.Kind.AMBIGUOUS : MemberRoute.Kind.UNSUPPORTED;
+    }
+
+    private boolean leadsTo(Endpoint url, Endpoint entered) {
+        return isDirect(url, entered)
+                || entered.equals(access.addresses().reachable().get(url));
+    }
+
+    private List<Endpoint> entered(Member member) {
+        return access.endpoints().stream()
+                .filter(address -> Stream.ofNullable(anchors.get(address))
+                        .anyMatch(anchor -> anchor.id().equals(member.id())))
+                .toList();
+    }
+
+    private List<Endpoint> candidates(Member member, List<Member> members) {
+        List<Endpoint> own = entered(member).stream()
+                .filter(address -> !shared.contains(address))
+                .toList();
+        if (!own.isEmpty()) {
+            return own;
+        }
+        List<Endpoint> urls = advertised(member);
+        List<Endpoint> mapped = urls.stream()
+                .flatMap(url -> Stream.ofNullable(access.addresses().reachable().get(url)))
+                .toList();
+        return (mapped.isEmpty() ? urls.stream().flatMap(url -> resolve(url, member).stream()) : mapped.stream())
+                .filter(access::allowsEndpoint)
+                .filter(address -> !belongsToAnother(address, member, members))
+                .distinct()
+                .limit(MAX_URLS_PER_MEMBER)
+                .toList();
+    }
+
+    private Optional<Endpoint> resolve(Endpoint url, Member member) {
+        Optional<Endpoint> entered = access.endpoints().stream()
+                .filter(address -> Hosts.isSame(url, address))
+                .findFirst();
+        if (entered.isPresent() || hasFoundTwin) {
+            return entered;
+        }
+        if (!Hosts.isRelative(url.host())) {
+            return Optional.of(url);
+        }
+        Stream<Endpoint> sameMachine = access.endpoints().stream().filter(address -> isOnMachineOf(member, address));
+        return Hosts.isWildcard(url.host())
+                ? sameMachine.findFirst().map(address -> onHostOf(address, url))
+                : sameMachine
+                        .filter(address -> Hosts.isRelative(address.host()))
+                        .findFirst()
+                        .map(_ -> url);
+    }
+
+    /** Whether an entered address leads to the member's machine, with its ports unchanged. */
+    private boolean isOnMachineOf(Member member, Endpoint entered) {
+        Member anchor = anchors.get(entered);
+        return anchor != null
+                && isAdvertised(entered)
+                && peerHosts(anchor).anyMatch(host -> peerHosts(member).anyMatch(host::equals));
+    }
+
+    /** Whether the member at an entered address advertises that host and port. */
+    private boolean isAdvertised(Endpoint entered) {
+        Member anchor = anchors.get(entered);
+        return anchor != null
+                && !shared.contains(entered)
+                && advertised(anchor).stream().anyMatch(url -> isDirect(url, entered));
+    }
+
+    private static boolean isDirect(Endpoint url, Endpoint entered) {
+        return Hosts.isSame(url, entered) || (Hosts.isWildcard(url.host()) && url.port() == entered.port());
+    }
+
+    /** Members that reach each other over loopback share a machine. */
+    private static Stream<String> peerHosts(Member member) {
+        return endpoints(member.peerUrls()).stream()
+                .map(url -> Hosts.isRelative(url.host()) ? "localhost" : url.host());
+    }
+
+    /** The scheme and port of a URL on the host of an address. */
+    private static Endpoint onHostOf(Endpoint address, Endpoint url) {
+        return Endpoint.parse(url.uri().getScheme() + "://" + address.host() + ":" + url.port());
+    }
+
+    /** The member's client URLs, without those that the app cannot connect to, such as Unix sockets. */
+    public static List<Endpoint> advertised(Member member) {
+        return endpoints(member.clientUrls());
+    }
+
+    private static List<Endpoint> endpoints(List<URI> urls) {
+        return urls.stream().flatMap(url -> endpoint(url).stream()).toList();
+    }
+
+    private static Optional<Endpoint> endpoint(URI url) {
+        try {
+            return Optional.of(new Endpoint(url));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.V3Client;
+import java.util.Optional;
+
+/** Reads a key from one member's own store, without a quorum. Thread-safe. */
+@FunctionalInterface
+public interface MemberReads {
+
+    /**
+     * A key as one member has it.
+     *
+     * @param node absent if the member has no such key
+     * @param storeRevision the member's revision at the time of the read
+     */
+    record Replica(Optional<KeyNode> node, long storeRevision) {}
+
+    /** Blocks. */
+    Replica read(Endpoint member, Key key) throws EtcdException, InterruptedException;
+
+    /** Reads through the connections of this client. */
+    static MemberReads of(ClusterClient client) {
+        return (member, key) -> readFrom(client.via(member), key);
+    }
+
+    private static Replica readFrom(ClusterClient member, Key key) throws EtcdException, InterruptedException {
+        try {
+            Reply<Optional<KeyNode>> reply = member instanceof V3Client v3
+                    ? v3.readSerializable(key)
+                    : ((V2Client) member).get(key.bytes().text()).map(Optional::of);
+            return new Replica(reply.value(), reply.etcdIndex().orElse(0));
+        } catch (RejectedException rejected) {
+            if (rejected.is(Reason.NOT_FOUND)) {
+                return new Replica(
+                        Optional.empty(), rejected.error().etcdIndex().orElse(0));
+            }
+            throw rejected;
+        }
+    }
+}

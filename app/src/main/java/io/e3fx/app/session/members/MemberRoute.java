@@ -1,0 +1,45 @@
+package io.e3fx.app.session.members;
+
+import java.net.URI;
+import java.util.List;
+
+/**
+ * How the app reaches a member, or why it cannot. Immutable.
+ *
+ * @param advertised the member's client URLs, for display only: they may lead to another server
+ * @param report what other members say about it while it does not respond
+ */
+public record MemberRoute(Kind kind, List<URI> advertised, Report report) {
+
+    /** The route of a member that responds at its advertised URL. */
+    static final MemberRoute DIRECT = new MemberRoute(Kind.ADVERTISED, List.of(), Report.NONE);
+
+    public MemberRoute {
+        advertised = List.copyOf(advertised);
+    }
+
+    /** Which addresses are used for a member. */
+    public enum Kind {
+        /** The advertised URLs, or the addresses that they are mapped to. */
+        ADVERTISED,
+        /** Only an address that the user entered and that the member does not advertise. */
+        ENTERED,
+        /** No address: the advertised URLs may lead to another server, as loopback and wildcard URLs can. */
+        AMBIGUOUS,
+        /** No address: the member advertises only Unix sockets, or only http URLs while the connection uses TLS. */
+        UNSUPPORTED
+    }
+
+    /** The state of a member according to its peers. */
+    public enum Report {
+        LEADER,
+        CONNECTED,
+        DISCONNECTED,
+        NONE;
+
+        /** Whether the member is known to be running. */
+        public boolean isRunning() {
+            return this == LEADER || this == CONNECTED;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.MemberPoller;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * The state of all members after one poll. Immutable.
+ *
+ * @param members sorted by name; members partitioned from the leader are marked as isolated
+ * @param problem why the member list could not be read, in which case the previous list is used
+ */
+public record ObservedCluster(List<ObservedMember> members, Optional<EtcdException> problem) {
+
+    /** The view before the first round. */
+    public static final ObservedCluster NOTHING = new ObservedCluster(List.of(), Optional.empty());
+
+    public ObservedCluster {
+        Optional<ObservedMember> leader = MemberPoller.leader(members);
+        members = members.stream()
+                .map(member -> isCutOff(member, leader) ? member.with(ObservedState.ISOLATED) : member)
+                .sorted(Comparator.comparing(ObservedMember::name).thenComparing(ObservedMember::id))
+                .toList();
+    }
+
+    /** Returns the member that reports itself as leader; if several do, the one with the highest term. */
+    public Optional<ObservedMember> leader() {
+        return MemberPoller.leader(members);
+    }
+
+    /** The {@link #leader}, or else the member that its followers name although it cannot be reached from here. */
+    public Optional<ObservedMember> reportedLeader() {
+        return leader().or(() -> members.stream()
+                .filter(member -> member.route().report() == MemberRoute.Report.LEADER)
+                .findFirst());
+    }
+
+    /** Whether a member may be running although it does not respond here. */
+    public boolean hasUnreachable() {
+        return members.stream().anyMatch(member -> member.observedState() == ObservedState.UNREACHABLE);
+    }
+
+    /** Whether there is a leader, but this member is not connected to it or is in an older term. */
+    private static boolean isCutOff(ObservedMember member, Optional<ObservedMember> leader) {
+        if (leader.isEmpty() || !member.observedState().isUp()) {
+            return false;
+        }
+        long term = leader.get().raftTerm().orElse(0);
+        return !member.observedState().isConnected() || member.raftTerm().orElse(term) < term;
+    }
+
+    /** Returns the highest term of any member. */
+    public OptionalLong raftTerm() {
+        return members.stream()
+                .flatMapToLong(member -> member.raftTerm().stream())
+                .max();
+    }
+
+    /** Returns the highest store revision of any member. */
+    public OptionalLong etcdIndex() {
+        return members.stream()
+                .flatMapToLong(member -> member.etcdIndex().stream())
+                .max();
+    }
+
+    /** Returns the highest Raft index that any member has applied. */
+    public OptionalLong raftIndex() {
+        return members.stream()
+                .flatMapToLong(member -> member.raftIndex().stream())
+                .max();
+    }
+
+    public int upCount() {
+        return (int) members.stream().filter(member -> member.observedState().isUp()).count();
+    }
+
+    /** By how many Raft entries a member trails the one that is furthest ahead; absent if its index is unknown. */
+    public OptionalLong lag(ObservedMember member) {
+        return member.raftIndex().stream()
+                .map(own -> Math.max(0, raftIndex().orElse(own) - own))
+                .findFirst();
+    }
+
+    /** The members that count towards the quorum: all but the learners. */
+    public List<ObservedMember> voters() {
+        return members.stream().filter(member -> !member.isLearner()).toList();
+    }
+
+    /**
+     * Whether a majority of the voters is connected to the leader. Voters that the app cannot reach are assumed to be
+     * connected if at least one other voter is.
+     */
+    public boolean hasQuorum() {
+        long connected = voters().stream()
+                .filter(member -> member.observedState().isConnected())
+                .count();
+        long unreachable = voters().stream()
+                .filter(member -> member.observedState() == ObservedState.UNREACHABLE)
+                .count();
+        return connected > 0 && connected + unreachable > voters().size() / 2;
+    }
+
+    /** Marks members that are known to be partitioned: without a leader, their responses alone do not show it. */
+    public ObservedCluster withPartitioned(Set<String> names) {
+        return new ObservedCluster(
+                members.stream()
+                        .map(member -> member.observedState() == ObservedState.LEADERLESS && names.contains(member.name())
+                                ? member.with(ObservedState.ISOLATED)
+                                : member)
+                        .toList(),
+                problem);
+    }
+
+    /** The member at this endpoint; absent when none is known there. */
+    public Optional<ObservedMember> at(Endpoint endpoint) {
+        return members.stream()
+                .filter(member ->
+                        member.clientUrl().filter(endpoint.uri()::equals).isPresent())
+                .findFirst();
+    }
+}

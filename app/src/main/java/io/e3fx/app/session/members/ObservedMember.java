@@ -1,0 +1,141 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.cluster.MemberPoller;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The last observed state of a member. Immutable.
+ *
+ * @param id the hexadecimal member ID
+ * @param name the name, or the ID if the member has no name yet
+ * @param clientUrl the known address; present whenever the member {@linkplain ObservedState#isUp is up}
+ * @param raftIndex the applied Raft index
+ * @param etcdIndex the index of the newest applied change
+ * @param latency the response time
+ * @param downSince when the member stopped responding
+ * @param status the database status and alarms; absent while the member is down, in the v2 API, and for users who may
+ *     not call Status
+ * @param route how the member is reached, or why it cannot be
+ */
+public record ObservedMember(
+        String id,
+        String name,
+        Optional<URI> clientUrl,
+        ObservedState observedState,
+        OptionalLong raftTerm,
+        OptionalLong raftIndex,
+        OptionalLong etcdIndex,
+        Optional<Duration> latency,
+        Optional<Instant> downSince,
+        boolean isLearner,
+        Optional<Maintenance.Status> status,
+        MemberRoute route)
+        implements MemberPoller.Claim {
+
+    /** A member that is reached at the URL that it advertises. */
+    public ObservedMember(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            ObservedState observedState,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince,
+            boolean isLearner,
+            Optional<Maintenance.Status> status) {
+        this(
+                id,
+                name,
+                clientUrl,
+                observedState,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                isLearner,
+                status,
+                MemberRoute.DIRECT);
+    }
+
+    /** A voting member whose database is unknown. */
+    public ObservedMember(
+            String id,
+            String name,
+            Optional<URI> clientUrl,
+            ObservedState observedState,
+            OptionalLong raftTerm,
+            OptionalLong raftIndex,
+            OptionalLong etcdIndex,
+            Optional<Duration> latency,
+            Optional<Instant> downSince) {
+        this(
+                id,
+                name,
+                clientUrl,
+                observedState,
+                raftTerm,
+                raftIndex,
+                etcdIndex,
+                latency,
+                downSince,
+                false,
+                Optional.empty());
+    }
+
+    @Override
+    public boolean isLeader() {
+        return observedState == ObservedState.LEADER;
+    }
+
+    /** The allocated size of its database, which counts towards the quota. */
+    public OptionalLong dbSizeBytes() {
+        return status.stream().mapToLong(Maintenance.Status::bytes).findFirst();
+    }
+
+    /** The part of its database that holds data. */
+    public OptionalLong dbSizeInUseBytes() {
+        return status.stream().mapToLong(Maintenance.Status::bytesInUse).findFirst();
+    }
+
+    ObservedMember with(ObservedState other) {
+        return new ObservedMember(
+                id, name, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
+                route);
+    }
+
+    /** The current role or availability of a member. */
+    public enum ObservedState {
+        LEADER,
+        FOLLOWER,
+        /** The member responds, but reveals its role only to root. */
+        UNTOLD,
+        /** The member responds, but no member knows a leader. */
+        LEADERLESS,
+        /** The member responds, but is partitioned from the leader, so its data is stale. */
+        ISOLATED,
+        /** The member does not respond, and nothing suggests that it is running. */
+        DOWN,
+        /** The member cannot be reached from this computer, but may be running. */
+        UNREACHABLE,
+        /** The member was added but never started. */
+        UNSTARTED;
+
+        /** Whether the member responds. */
+        public boolean isUp() {
+            return isConnected() || this == LEADERLESS || this == ISOLATED;
+        }
+
+        /** Whether the member appears to be the leader or connected to it, so that its data is current. */
+        public boolean isConnected() {
+            return this == LEADER || this == FOLLOWER || this == UNTOLD;
+        }
+    }
+}

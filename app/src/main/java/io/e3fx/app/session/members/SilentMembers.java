@@ -1,0 +1,114 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.members.MemberLocator.Location;
+import io.e3fx.app.session.members.MemberLocator.Round;
+import io.e3fx.app.session.members.MemberRoute.Report;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.cluster.Member;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Classifies unresponsive members as down or merely unreachable, based on what a responding member reports about them.
+ * Used by one thread.
+ */
+final class SilentMembers {
+
+    private final PeerConnections peers;
+    private final InstantSource clock;
+    private final Map<String, Instant> downSince = new HashMap<>();
+
+    SilentMembers(PeerConnections.Metrics metrics, InstantSource clock) {
+        this.peers = new PeerConnections(metrics, clock);
+        this.clock = clock;
+    }
+
+    /** May block. */
+    List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round) throws InterruptedException {
+        Optional<ObservedMember> witness = responding
+                .leader()
+                .or(() -> responding.members().stream()
+                        .max(Comparator.comparing(
+                                        (ObservedMember member) -> member.observedState().isConnected())
+                                .thenComparingLong(member -> member.raftTerm().orElse(0))));
+        Optional<Endpoint> address = witness.flatMap(ObservedMember::clientUrl).map(Endpoint::new);
+        Optional<String> leaderId = address.flatMap(round::at)
+                .flatMap(response -> response.stats().value().leaderId());
+        Optional<Set<String>> connected = peers.of(
+                address.map(at ->
+                        new PeerConnections.Witness(at, responding.leader().isPresent())),
+                silent.stream()
+                        .map(Location::member)
+                        .filter(member -> !member.clientUrls().isEmpty())
+                        .map(Member::id)
+                        .collect(Collectors.toSet()));
+        boolean isWitnessConnected =
+                witness.filter(member -> member.observedState().isConnected()).isPresent();
+        List<ObservedMember> views = silent.stream()
+                .map(location -> view(location, report(location.member(), leaderId, connected), isWitnessConnected))
+                .toList();
+        downSince
+                .keySet()
+                .retainAll(views.stream()
+                        .filter(member -> member.observedState() == ObservedState.DOWN)
+                        .map(ObservedMember::id)
+                        .toList());
+        return views;
+    }
+
+    /** A follower reports a dead leader until its election timeout, so a closed connection takes precedence. */
+    private static Report report(Member member, Optional<String> leaderId, Optional<Set<String>> connected) {
+        if (connected.filter(ids -> !ids.contains(member.id())).isPresent()) {
+            return Report.DISCONNECTED;
+        }
+        if (leaderId.filter(member.id()::equals).isPresent()) {
+            return Report.LEADER;
+        }
+        return connected.isPresent() ? Report.CONNECTED : Report.NONE;
+    }
+
+    private static ObservedState observedState(Location location, Report report, boolean isWitnessConnected) {
+        if (location.member().clientUrls().isEmpty()) {
+            return ObservedState.UNSTARTED;
+        }
+        boolean wasProbed = location.address().isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
+        boolean isDown = switch (report) {
+            case LEADER, CONNECTED -> false;
+            // A witness without a leader may be the one that is cut off.
+            case DISCONNECTED -> isWitnessConnected || wasProbed;
+            // No response at an address that has never worked is no evidence that the member is down.
+            case NONE -> location.address().isPresent();
+        };
+        return isDown ? ObservedState.DOWN : ObservedState.UNREACHABLE;
+    }
+
+    private ObservedMember view(Location location, Report report, boolean isWitnessConnected) {
+        Member member = location.member();
+        ObservedState observedState = observedState(location, report, isWitnessConnected);
+        OptionalLong none = OptionalLong.empty();
+        return new ObservedMember(
+                member.id(),
+                MemberPoll.name(member),
+                location.address().map(Endpoint::uri),
+                observedState,
+                none,
+                none,
+                none,
+                Optional.empty(),
+                observedState == ObservedState.DOWN
+                        ? Optional.of(downSince.computeIfAbsent(member.id(), _ -> clock.instant()))
+                        : Optional.empty(),
+                member.isLearner(),
+                Optional.empty(),
+                new MemberRoute(location.route(), member.clientUrls(), report));
+    }
+}

@@ -1,0 +1,51 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reply;
+
+/** Looks for proof that an advertised address leads to a twin: a separate cluster with the same IDs. Thread-safe. */
+@FunctionalInterface
+public interface TwinCheck {
+
+    enum Verdict {
+        /** Nothing responds at the address, so the check must be repeated. */
+        SILENT,
+        TWIN,
+        /** No difference was found, or the check was not possible. */
+        PLAUSIBLE
+    }
+
+    /** Blocks. */
+    Verdict check(Endpoint entered, Endpoint advertised) throws InterruptedException;
+
+    /**
+     * In one cluster, consecutive linearizable reads never return a lower revision.
+     *
+     * @param client must not track the cluster's identity, or a twin's higher revision would look like a rollback of the cluster
+     */
+    static TwinCheck of(ClusterClient client) {
+        return (entered, advertised) -> {
+            try {
+                var _ = client.via(advertised).stats();
+            } catch (EtcdException _) {
+                return Verdict.SILENT;
+            }
+            try {
+                Reply<?> before = client.via(entered).confirm();
+                Reply<?> there = client.via(advertised).confirm();
+                Reply<?> after = client.via(entered).confirm();
+                boolean isOrdered = isOrdered(before, there) && isOrdered(there, after);
+                return !isOrdered && there.clusterId().equals(before.clusterId()) ? Verdict.TWIN : Verdict.PLAUSIBLE;
+            } catch (EtcdException _) {
+                // A learner, or a member without a quorum, serves no linearizable read.
+                return Verdict.PLAUSIBLE;
+            }
+        };
+    }
+
+    private static boolean isOrdered(Reply<?> first, Reply<?> second) {
+        return first.etcdIndex().orElse(0) <= second.etcdIndex().orElse(Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,254 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.RolledBackException;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.kv.WatchStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches a directory with all below it: waits for a member with a quorum, and resumes there where the last watch ended. A
+ * gap that cannot be filled becomes {@link WatchUpdate.Reload}. After rejected credentials it waits for {@link #restart()},
+ * and after a rollback of the cluster it ends. Runs on its own thread; the other methods are thread-safe.
+ */
+public final class WatchLoop implements Runnable, AutoCloseable {
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+
+    private final ClusterClient client;
+    private final Key directory;
+    private final ClusterIdentity cluster;
+    private final Semaphore restarts = new Semaphore(0);
+    private final Consumer<? super WatchUpdate> sink;
+    private final Scheduler clock;
+    private volatile @Nullable WatchStream current;
+    private volatile Optional<EtcdException> reasonToLeave = Optional.empty();
+    private volatile boolean isLeaderless;
+    private volatile boolean isSuspended;
+    private volatile boolean closed;
+    private long nextIndex;
+    private boolean wasOpen;
+
+    /** Whether no member could be reached since the last watch: the cluster may have been restored meanwhile. */
+    private boolean wasDown;
+
+    /** The stream that has caught up, and whether it has fallen behind again. Guarded by this. */
+    private @Nullable WatchStream caughtUp;
+
+    private boolean isBehind;
+    private long dueRevision;
+
+    public WatchLoop(
+            ClusterClient client,
+            Key directory,
+            ClusterIdentity cluster,
+            Consumer<? super WatchUpdate> sink,
+            Scheduler clock) {
+        this.client = client;
+        this.directory = directory;
+        this.cluster = cluster;
+        this.sink = sink;
+        this.clock = clock;
+    }
+
+    @Override
+    public void run() {
+        Duration pause = FIRST_PAUSE;
+        Optional<Reason> reported = Optional.empty();
+        try {
+            while (!closed) {
+                wasOpen = false;
+                EtcdException problem = watchOnce();
+                restarts.drainPermits();
+                if (closed) {
+                    return;
+                }
+                wasDown |= !wasOpen && problem.is(Reason.UNREACHABLE);
+                isSuspended = problem.mayNeedLogin();
+                pause = wasOpen ? FIRST_PAUSE : longer(pause);
+                Optional<Reason> kind = Optional.of(problem.reason());
+                if (wasOpen || isSuspended || !reported.equals(kind)) {
+                    sink.accept(new WatchUpdate.Stale(problem, clock.instant()));
+                    reported = kind.filter(_ -> !isSuspended);
+                }
+                if (problem.is(Reason.ROLLED_BACK)) {
+                    return;
+                }
+                if (isSuspended) {
+                    restarts.acquire();
+                    isSuspended = false;
+                } else {
+                    clock.sleep(pause);
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Reopens the watch, possibly at another member, even if it is suspended. */
+    public void restart() {
+        restarts.release();
+        closeStream();
+    }
+
+    /** Whether the cluster has denied the watch, in which case the credentials must not be resent automatically. */
+    boolean isSuspended() {
+        return isSuspended;
+    }
+
+    /** Makes an open watch authenticate again: members check credentials only when a watch is opened. */
+    void closeStream() {
+        WatchStream stream = current;
+        if (stream != null) {
+            stream.close();
+        }
+    }
+
+    /**
+     * Closes the watch if its member has lost contact with the leader, because its data is then stale.
+     *
+     * @param observedStates the state of the member at each usable endpoint
+     */
+    public void follow(Map<Endpoint, ObservedState> observedStates) {
+        isLeaderless = observedStates.containsValue(ObservedState.LEADERLESS);
+        WatchStream stream = current;
+        if (stream == null) {
+            return;
+        }
+        Endpoint endpoint = stream.start().endpoint();
+        ObservedState observedState = observedStates.getOrDefault(endpoint, ObservedState.FOLLOWER);
+        if (!observedState.isConnected()) {
+            String details = endpoint + ": " + observedState;
+            reasonToLeave = Optional.of(new ClientException(
+                    observedState == ObservedState.LEADERLESS ? Reason.NO_QUORUM : Reason.UNREACHABLE, details));
+            stream.close();
+        }
+    }
+
+    /**
+     * Records the latest polled revision, and reports whether the watch has reached the revision of the previous poll.
+     * A lagging watch is not reopened, because that would add load to a busy cluster.
+     */
+    synchronized void polled(long revision) {
+        WatchStream stream = caughtUp;
+        OptionalLong received = stream == null ? OptionalLong.empty() : stream.receivedRevision();
+        if (stream != null && received.isPresent() && isBehind != (received.getAsLong() < dueRevision)) {
+            isBehind = !isBehind;
+            Endpoint endpoint = stream.start().endpoint();
+            sink.accept(
+                    isBehind
+                            ? new WatchUpdate.CatchingUp(endpoint)
+                            : new WatchUpdate.Live(endpoint, received.getAsLong()));
+        }
+        dueRevision = revision;
+    }
+
+    private synchronized void setCaughtUp(@Nullable WatchStream stream) {
+        caughtUp = stream;
+        isBehind = false;
+        dueRevision = 0;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        restart();
+    }
+
+    private EtcdException watchOnce() throws InterruptedException {
+        try {
+            return watch(client.confirm());
+        } catch (EtcdException problem) {
+            if (problem.is(Reason.OTHER_CLUSTER)) {
+                return cluster.retireIfRolledBack()
+                        .<EtcdException>map(RolledBackException::new)
+                        .orElse(problem);
+            }
+            // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
+            return isLeaderless && problem.is(Reason.UNREACHABLE)
+                    ? new ClientException(Reason.NO_QUORUM, problem.details())
+                    : problem;
+        } finally {
+            current = null;
+        }
+    }
+
+    /** Resumes where the last watch ended; if that is not possible, starts now with a reload. */
+    private EtcdException watch(Reply<?> confirmed) throws EtcdException, InterruptedException {
+        ClusterClient member = client.via(confirmed.endpoint());
+        long newestIndex = confirmed.etcdIndex().orElse(0);
+        try {
+            return read(member.follow(directory, nextIndex), newestIndex);
+        } catch (RejectedException rejected) {
+            if (nextIndex == 0 || !rejected.is(Reason.COMPACTED)) {
+                throw rejected;
+            }
+            nextIndex = 0;
+            return read(member.follow(directory, nextIndex), newestIndex);
+        }
+    }
+
+    private EtcdException read(WatchStream opened, long newestIndex) throws EtcdException, InterruptedException {
+        try (WatchStream stream = opened) {
+            reasonToLeave = Optional.empty();
+            current = stream;
+            wasOpen = true;
+            Endpoint endpoint = stream.start().endpoint();
+            long startedAt = stream.start().etcdIndex().orElse(0);
+            if (nextIndex == 0 || wasDown) {
+                sink.accept(new WatchUpdate.Reload(startedAt));
+            }
+            wasDown = false;
+            if (nextIndex != 0 && startedAt < newestIndex) {
+                sink.accept(new WatchUpdate.CatchingUp(endpoint));
+            }
+            if (stream.catchUp(newestIndex, this::publish)) {
+                nextIndex = Math.max(nextIndex, Math.max(startedAt, newestIndex) + 1);
+                sink.accept(new WatchUpdate.Live(endpoint, nextIndex - 1));
+                setCaughtUp(stream);
+                try {
+                    deliver(stream);
+                } finally {
+                    setCaughtUp(null);
+                }
+            }
+            return reasonToLeave.orElseGet(
+                    () -> new ClientException(Reason.UNREACHABLE, endpoint + ": the watch was closed"));
+        }
+    }
+
+    private void deliver(WatchStream stream) throws EtcdException, InterruptedException {
+        for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
+            publish(event.get());
+        }
+    }
+
+    private void publish(Event event) {
+        cluster.committed(event.node().modRevision());
+        nextIndex = event.node().modRevision() + 1;
+        sink.accept(new WatchUpdate.Changed(event));
+    }
+
+    private static Duration longer(Duration pause) {
+        Duration doubled = pause.multipliedBy(2);
+        return doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
+    }
+}

@@ -1,0 +1,29 @@
+package io.e3fx.app.session.members;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import java.time.Instant;
+
+/** A notification from a cluster's watch. Updates arrive in order. Immutable. */
+public sealed interface WatchUpdate {
+
+    /**
+     * Changes may have been missed, so the keys must be reloaded.
+     *
+     * @param etcdIndex the index after which {@link Changed} reports every change
+     */
+    record Reload(long etcdIndex) implements WatchUpdate {}
+
+    /** One change of the keyspace. */
+    record Changed(Event event) implements WatchUpdate {}
+
+    /** The watch is open again and delivers what it has missed; {@link Live} follows when that is complete. */
+    record CatchingUp(Endpoint endpoint) implements WatchUpdate {}
+
+    /** All changes up to this index were delivered, and later ones arrive as they happen. */
+    record Live(Endpoint endpoint, long etcdIndex) implements WatchUpdate {}
+
+    /** The watch has ended. It is retried, unless the problem is a rollback or {@link EtcdException#mayNeedLogin}. */
+    record Stale(EtcdException problem, Instant since) implements WatchUpdate {}
+}

@@ -1,0 +1,70 @@
+package io.e3fx.app.session.requests;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Exchange;
+import io.e3fx.client.transport.RequestListener;
+import io.e3fx.client.http.RawRequest;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Converts a client's request notifications to {@link LoggedRequest}s, masking passwords. Thread-safe. */
+public final class RequestLog implements RequestListener {
+
+    /** Longer bodies are omitted: a thousand log entries with a 1 MiB value each would take a gigabyte. */
+    static final int MAX_BODY_LENGTH = 256 * 1024;
+
+    private final LoggedRequest.Origin origin;
+    private final InstantSource clock;
+    private final Consumer<? super LoggedRequest> sink;
+
+    /**
+     * Creates the log for one client.
+     *
+     * @param origin the purpose of the client's requests, other than watches and quorum checks
+     */
+    public RequestLog(LoggedRequest.Origin origin, InstantSource clock, Consumer<? super LoggedRequest> sink) {
+        this.origin = origin;
+        this.clock = clock;
+        this.sink = sink;
+    }
+
+    @Override
+    public void sending(String method, URI url, Optional<String> body) {}
+
+    @Override
+    public void ended(Exchange exchange) {
+        URI url = exchange.url();
+        LoggedRequest.BodyState state = state(exchange);
+        String target = url.getRawQuery() == null ? url.getRawPath() : url.getRawPath() + "?" + url.getRawQuery();
+        RawRequest request = RawRequest.parse(
+                exchange.method(), target, exchange.body().filter(_ -> state != LoggedRequest.BodyState.TOO_LARGE));
+        sink.accept(new LoggedRequest(
+                clock.instant().minus(exchange.duration()),
+                origin(request),
+                new Endpoint(URI.create(url.getScheme() + "://" + url.getRawAuthority())),
+                Secrets.masked(request),
+                state,
+                exchange.duration(),
+                exchange.status(),
+                exchange.problem()));
+    }
+
+    private LoggedRequest.Origin origin(RawRequest request) {
+        if ("true".equals(request.query().get("wait")) || request.path().equals("/v3/watch")) {
+            return LoggedRequest.Origin.WATCH;
+        }
+        return request.isConfirmation() ? LoggedRequest.Origin.POLL : origin;
+    }
+
+    private static LoggedRequest.BodyState state(Exchange exchange) {
+        String body = exchange.body().orElse("");
+        if (body.length() > MAX_BODY_LENGTH) {
+            return LoggedRequest.BodyState.TOO_LARGE;
+        }
+        return Secrets.mayHold(exchange.url().getPath()) && body.contains("password")
+                ? LoggedRequest.BodyState.SECRET
+                : LoggedRequest.BodyState.WHOLE;
+    }
+}

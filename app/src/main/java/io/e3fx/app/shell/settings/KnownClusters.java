@@ -1,0 +1,149 @@
+package io.e3fx.app.shell.settings;
+
+import io.e3fx.app.connect.Connection;
+import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The saved state of clusters. Immutable.
+ *
+ * @param connections the saved connections, with unique names
+ * @param open the connections of the open tabs, from left to right
+ * @param recent recently used addresses, most recent first
+ * @param tabs the open keys by cluster ID, most recently used cluster first
+ * @param production the addresses marked as production, most recently marked first
+ * @param marks the marked keys and directories by cluster ID, most recently changed first
+ * @param leftOnV2 the first address of each cluster that the user switched to v2, most recent first
+ */
+public record KnownClusters(
+        List<Connection> connections,
+        List<Connection> open,
+        List<String> recent,
+        Map<String, OpenTabs> tabs,
+        List<String> production,
+        Map<String, Marks> marks,
+        List<String> leftOnV2) {
+
+    /**
+     * The marked keys and directories of one cluster. Immutable.
+     *
+     * @param watched the paths for which the user is notified of changes by other clients
+     */
+    public record Marks(List<Key> bookmarks, List<Key> watched) {
+
+        static final Marks NONE = new Marks(List.of(), List.of());
+
+        public Marks {
+            bookmarks = List.copyOf(bookmarks);
+            watched = List.copyOf(watched);
+        }
+    }
+
+    /**
+     * More clusters than a user is likely to return to. Beyond that, the tabs of the least recently used one are
+     * dropped.
+     */
+    static final int MAX_CLUSTERS = 20;
+
+    private static final int MAX_RECENT = 6;
+
+    /** Marks are more valuable than recent addresses, so many more are kept. */
+    private static final int MAX_MARKS = 200;
+
+    public KnownClusters {
+        connections = connections.stream().map(Connection::withoutPasswords).toList();
+        open = open.stream().map(Connection::withoutPasswords).toList();
+        recent = List.copyOf(recent);
+        tabs = Collections.unmodifiableMap(new LinkedHashMap<>(tabs));
+        production = List.copyOf(production);
+        marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
+        leftOnV2 = List.copyOf(leftOnV2);
+    }
+
+    static KnownClusters none() {
+        return new KnownClusters(List.of(), List.of(), List.of(), Map.of(), List.of(), Map.of(), List.of());
+    }
+
+    KnownClusters with(List<Connection> saved) {
+        return new KnownClusters(saved, open, recent, tabs, production, marks, leftOnV2);
+    }
+
+    KnownClusters withOpen(List<Connection> pages) {
+        return new KnownClusters(connections, pages, recent, tabs, production, marks, leftOnV2);
+    }
+
+    /** Records the keyspace that the user selected at this address. */
+    KnownClusters withKeyspace(String address, ApiVersion api) {
+        List<String> next = Stream.concat(Stream.of(address), leftOnV2.stream())
+                .filter(each -> api == ApiVersion.V2 || !each.equals(address))
+                .distinct()
+                .limit(MAX_CLUSTERS)
+                .toList();
+        return new KnownClusters(connections, open, recent, tabs, production, marks, next);
+    }
+
+    /** Moves or adds the address to the front of the recent list. */
+    KnownClusters withRecent(String address) {
+        List<String> next = new ArrayList<>(recent);
+        next.remove(address);
+        next.addFirst(address);
+        return new KnownClusters(
+                connections,
+                open,
+                next.subList(0, Math.min(next.size(), MAX_RECENT)),
+                tabs,
+                production,
+                marks,
+                leftOnV2);
+    }
+
+    /** Records a cluster's open keys, and makes it the most recently used cluster. */
+    KnownClusters with(String clusterId, OpenTabs keys) {
+        Map<String, OpenTabs> next = new LinkedHashMap<>();
+        if (!keys.paths().isEmpty()) {
+            next.put(clusterId, keys);
+        }
+        for (Map.Entry<String, OpenTabs> other : tabs.entrySet()) {
+            if (next.size() < MAX_CLUSTERS && !other.getKey().equals(clusterId)) {
+                next.put(other.getKey(), other.getValue());
+            }
+        }
+        return new KnownClusters(connections, open, recent, next, production, marks, leftOnV2);
+    }
+
+    KnownClusters withProduction(List<String> addresses) {
+        List<String> next = Stream.concat(addresses.stream(), production.stream())
+                .distinct()
+                .limit(MAX_MARKS)
+                .toList();
+        return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
+    }
+
+    KnownClusters withoutProduction(List<String> addresses) {
+        List<String> next = production.stream()
+                .filter(address -> !addresses.contains(address))
+                .toList();
+        return new KnownClusters(connections, open, recent, tabs, next, marks, leftOnV2);
+    }
+
+    /** Replaces the marks of a cluster. */
+    KnownClusters with(String clusterId, Marks newMarks) {
+        Map<String, Marks> next = new LinkedHashMap<>();
+        if (!newMarks.equals(Marks.NONE)) {
+            next.put(clusterId, newMarks);
+        }
+        for (Map.Entry<String, Marks> other : marks.entrySet()) {
+            if (next.size() < MAX_MARKS && !other.getKey().equals(clusterId)) {
+                next.put(other.getKey(), other.getValue());
+            }
+        }
+        return new KnownClusters(connections, open, recent, tabs, production, next, leftOnV2);
+    }
+}

@@ -1,0 +1,157 @@
+package io.e3fx.app.shell.settings;
+
+import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.client.Key;
+import java.util.Optional;
+
+/**
+ * The app's saved settings. Immutable.
+ *
+ * @param bounds the window's position and size
+ * @param dividers the layout of a cluster's page
+ * @param wrapping whether long lines of values wrap
+ */
+public record Settings(
+        Preferences preferences,
+        Optional<Bounds> bounds,
+        Dividers dividers,
+        Wrapping wrapping,
+        KnownClusters clusters) {
+
+    /**
+     * The settings of the Preferences dialog.
+     *
+     * @param language takes effect on the next launch
+     * @param separator the separator of v3 keys for new connections and local clusters, one of {@link Key#SEPARATORS}
+     * @param keepsClustersRunning whether local clusters that the app starts keep running after it quits
+     */
+    public record Preferences(
+            Appearance appearance, int zoomPercent, Language language, char separator, boolean keepsClustersRunning) {
+
+        public static Preferences defaults() {
+            return new Preferences(Appearance.SYSTEM, Theme.DEFAULT_ZOOM_PERCENT, Language.SYSTEM, Key.SLASH, false);
+        }
+    }
+
+    public enum Language {
+        SYSTEM,
+        ENGLISH,
+        CHINESE
+    }
+
+    /** The colour theme. */
+    public enum Appearance {
+        SYSTEM,
+        LIGHT,
+        DARK
+    }
+
+    /** Whether long lines wrap. */
+    public enum Wrapping {
+        ON,
+        OFF
+    }
+
+    /** A window's position and size. */
+    public record Bounds(double x, double y, double width, double height, boolean isMaximized) {}
+
+    /**
+     * The divider positions of a cluster's page.
+     *
+     * @param tree the tree's share of the width
+     * @param details where the details pane begins, as a share of the width
+     * @param tools where the drawer begins, as a share of the height
+     * @param columns the column widths of the directory table
+     */
+    public record Dividers(double tree, double details, double tools, ColumnWidths columns) {
+
+        /** Clamps the shares so that no pane is collapsed. A share that is not a number gets the lower limit. */
+        public Dividers {
+            tree = clamp(tree, 0.05, 0.6);
+            details = clamp(details, tree + 0.1, 0.95);
+            tools = clamp(tools, 0.15, 0.9);
+        }
+
+        private static double clamp(double share, double min, double max) {
+            return Double.isNaN(share) ? min : Math.clamp(share, min, max);
+        }
+
+        public static Dividers defaults() {
+            return new Dividers(0.25, 0.76, 0.68, ColumnWidths.defaults());
+        }
+
+        Dividers with(ColumnWidths newColumns) {
+            return new Dividers(tree, details, tools, newColumns);
+        }
+    }
+
+    public static Settings defaults() {
+        return new Settings(
+                Preferences.defaults(), Optional.empty(), Dividers.defaults(), Wrapping.ON, KnownClusters.none());
+    }
+
+    public Settings with(Appearance newAppearance) {
+        return with(new Preferences(
+                newAppearance,
+                preferences.zoomPercent(),
+                preferences.language(),
+                preferences.separator(),
+                preferences.keepsClustersRunning()));
+    }
+
+    Settings withZoom(int newPercent) {
+        return with(new Preferences(
+                preferences.appearance(),
+                newPercent,
+                preferences.language(),
+                preferences.separator(),
+                preferences.keepsClustersRunning()));
+    }
+
+    Settings with(Language newLanguage) {
+        return with(new Preferences(
+                preferences.appearance(),
+                preferences.zoomPercent(),
+                newLanguage,
+                preferences.separator(),
+                preferences.keepsClustersRunning()));
+    }
+
+    Settings withSeparator(char newSeparator) {
+        return with(new Preferences(
+                preferences.appearance(),
+                preferences.zoomPercent(),
+                preferences.language(),
+                newSeparator,
+                preferences.keepsClustersRunning()));
+    }
+
+    Settings withClustersKeptRunning(boolean keepsRunning) {
+        return with(new Preferences(
+                preferences.appearance(),
+                preferences.zoomPercent(),
+                preferences.language(),
+                preferences.separator(),
+                keepsRunning));
+    }
+
+    private Settings with(Preferences newPreferences) {
+        return new Settings(newPreferences, bounds, dividers, wrapping, clusters);
+    }
+
+    public Settings with(Bounds newBounds) {
+        return new Settings(preferences, Optional.of(newBounds), dividers, wrapping, clusters);
+    }
+
+    public Settings with(Dividers newDividers) {
+        return new Settings(preferences, bounds, newDividers, wrapping, clusters);
+    }
+
+    public Settings with(Wrapping newWrapping) {
+        return new Settings(preferences, bounds, dividers, newWrapping, clusters);
+    }
+
+    public Settings with(KnownClusters newClusters) {
+        return new Settings(preferences, bounds, dividers, wrapping, newClusters);
+    }
+}

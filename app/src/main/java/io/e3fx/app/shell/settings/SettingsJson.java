@@ -1,0 +1,220 @@
+package io.e3fx.app.shell.settings;
+
+import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.Connections;
+import io.e3fx.app.connect.ConnectionsJson;
+import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.session.connection.Format1;
+import io.e3fx.app.shell.settings.KnownClusters.Marks;
+import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.json.JsonObject;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
+final class SettingsJson {
+
+    private static final int VERSION = 2;
+
+    private SettingsJson() {}
+
+    static boolean isNewer(String text) throws IOException {
+        return number(JsonObject.parse(text), "version").orElse(0.0) > VERSION;
+    }
+
+    static String render(Settings settings) {
+        Settings.Dividers dividers = settings.dividers();
+        KnownClusters clusters = settings.clusters();
+        JsonObject columns = JsonObject.EMPTY;
+        for (Map.Entry<ColumnWidths.Column, Double> width :
+                dividers.columns().widths().entrySet()) {
+            columns = columns.with(width.getKey().name(), width.getValue());
+        }
+        List<JsonObject> tabs = new ArrayList<>();
+        clusters.tabs().forEach((clusterId, open) -> tabs.add(json(clusterId, open)));
+        List<JsonObject> marks = new ArrayList<>();
+        clusters.marks()
+                .forEach((clusterId, marked) -> marks.add(JsonObject.EMPTY
+                        .with("cluster", clusterId)
+                        .with("keys", keys(marked.bookmarks()))
+                        .with("watchedKeys", keys(marked.watched()))));
+        JsonObject json = JsonObject.EMPTY
+                .with("version", VERSION)
+                .with("appearance", settings.preferences().appearance().name())
+                .with("zoomPercent", settings.preferences().zoomPercent())
+                .with("language", settings.preferences().language().name())
+                .with("separator", String.valueOf(settings.preferences().separator()))
+                .with("keepClustersRunning", settings.preferences().keepsClustersRunning())
+                .with("wrapping", settings.wrapping().name())
+                .with("treeDivider", dividers.tree())
+                .with("detailsDivider", dividers.details())
+                .with("toolsDivider", dividers.tools())
+                .with("columns", columns)
+                .with("recent", clusters.recent())
+                .with("production", clusters.production())
+                .with("leftOnV2", clusters.leftOnV2())
+                .with("tabs", tabs)
+                .with("bookmarks", marks)
+                .with("connections", json(clusters.connections()))
+                .with("open", json(clusters.open()));
+        // A window that was never shown has no position.
+        return settings.bounds()
+                .filter(at -> Double.isFinite(at.x() + at.y()))
+                .map(at -> json.with("x", at.x())
+                        .with("y", at.y())
+                        .with("width", at.width())
+                        .with("height", at.height())
+                        .with("maximized", at.isMaximized()))
+                .orElse(json)
+                .toString();
+    }
+
+    private static List<JsonObject> json(List<Connection> connections) {
+        return connections.stream().map(ConnectionsJson::json).toList();
+    }
+
+    private static JsonObject json(String clusterId, OpenTabs open) {
+        return JsonObject.EMPTY
+                .with("cluster", clusterId)
+                .with("keys", keys(open.paths()))
+                .with("shownKey", open.shown().map(SettingsJson::json))
+                .withoutNulls();
+    }
+
+    private static List<JsonObject> keys(List<Key> keys) {
+        return keys.stream().map(SettingsJson::json).toList();
+    }
+
+    private static JsonObject json(Key key) {
+        return JsonObject.EMPTY
+                .with("key", key.bytes())
+                .with("separator", key.separator())
+                .with("own", key.isOwn());
+    }
+
+    /** Reads keys from both the format 2 field and the older format 1 field. */
+    private static List<Key> keys(JsonObject json, String name, String format1Name) {
+        return Stream.concat(
+                        json.objects(name).stream().map(SettingsJson::key),
+                        json.texts(format1Name).stream()
+                                .filter(path -> path.startsWith("/"))
+                                .map(Format1::key))
+                .toList();
+    }
+
+    private static Key key(JsonObject json) {
+        char separator = text(json, "separator").orElse("/").charAt(0);
+        return new Key(Bytes.parse(json.text("key")), separator, json.is("own"));
+    }
+
+    private static Optional<Key> shownKey(JsonObject json) {
+        return json.fields().containsKey("shownKey")
+                ? Optional.of(key(json.object("shownKey")))
+                : text(json, "shown").map(Format1::key);
+    }
+
+    /**
+     * Parses the output of {@link #render}, in the current or an earlier format.
+     *
+     * @throws IOException if the text is not valid JSON
+     * @throws IllegalArgumentException if an enum value is unknown
+     */
+    static Settings parse(String text) throws IOException {
+        JsonObject json = JsonObject.parse(text);
+        Settings defaults = Settings.defaults();
+        return new Settings(
+                preferences(json, defaults.preferences()),
+                bounds(json),
+                dividers(json, defaults.dividers()),
+                text(json, "wrapping").map(Settings.Wrapping::valueOf).orElse(defaults.wrapping()),
+                new KnownClusters(
+                        connections(json, "connections"),
+                        Connections.oneTabPerCluster(connections(json, "open")),
+                        json.texts("recent"),
+                        tabs(json),
+                        json.texts("production"),
+                        marks(json),
+                        json.texts("leftOnV2")));
+    }
+
+    private static List<Connection> connections(JsonObject json, String name) {
+        return json.objects(name).stream().map(ConnectionsJson::connection).toList();
+    }
+
+    private static Settings.Preferences preferences(JsonObject json, Settings.Preferences defaults) {
+        return new Settings.Preferences(
+                text(json, "appearance").map(Settings.Appearance::valueOf).orElse(defaults.appearance()),
+                number(json, "zoomPercent")
+                        .map(Double::intValue)
+                        .filter(Theme.ZOOMS::contains)
+                        .orElse(defaults.zoomPercent()),
+                text(json, "language").map(Settings.Language::valueOf).orElse(defaults.language()),
+                text(json, "separator")
+                        .filter(text -> text.length() == 1 && Key.SEPARATORS.contains(text))
+                        .map(text -> text.charAt(0))
+                        .orElse(defaults.separator()),
+                json.is("keepClustersRunning"));
+    }
+
+    private static Settings.Dividers dividers(JsonObject json, Settings.Dividers defaults) {
+        return new Settings.Dividers(
+                number(json, "treeDivider").orElse(defaults.tree()),
+                number(json, "detailsDivider").orElse(defaults.details()),
+                number(json, "toolsDivider").orElse(defaults.tools()),
+                json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns());
+    }
+
+    private static ColumnWidths columns(JsonObject json) {
+        EnumMap<ColumnWidths.Column, Double> widths = new EnumMap<>(ColumnWidths.Column.class);
+        for (ColumnWidths.Column column : ColumnWidths.Column.values()) {
+            number(json, column.name()).ifPresent(width -> widths.put(column, width));
+        }
+        return new ColumnWidths(widths);
+    }
+
+    private static Optional<Settings.Bounds> bounds(JsonObject json) {
+        List<Double> numbers = Stream.of("x", "y", "width", "height")
+                .flatMap(name -> number(json, name).stream())
+                .toList();
+        return numbers.size() == 4
+                ? Optional.of(new Settings.Bounds(
+                        numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3), json.is("maximized")))
+                : Optional.empty();
+    }
+
+    private static Map<String, OpenTabs> tabs(JsonObject json) {
+        Map<String, OpenTabs> tabs = new LinkedHashMap<>();
+        for (JsonObject each : json.objects("tabs")) {
+            text(each, "cluster")
+                    .filter(_ -> tabs.size() < KnownClusters.MAX_CLUSTERS)
+                    .ifPresent(id -> tabs.put(id, new OpenTabs(keys(each, "keys", "paths"), shownKey(each))));
+        }
+        return tabs;
+    }
+
+    private static Map<String, Marks> marks(JsonObject json) {
+        Map<String, Marks> marks = new LinkedHashMap<>();
+        for (JsonObject each : json.objects("bookmarks")) {
+            text(each, "cluster")
+                    .ifPresent(id -> marks.put(
+                            id, new Marks(keys(each, "keys", "paths"), keys(each, "watchedKeys", "watched"))));
+        }
+        return marks;
+    }
+
+    private static Optional<String> text(JsonObject json, String name) {
+        return Optional.of(json.text(name)).filter(text -> !text.isEmpty());
+    }
+
+    private static Optional<Double> number(JsonObject json, String name) {
+        return json.fields().get(name) instanceof Number number ? Optional.of(number.doubleValue()) : Optional.empty();
+    }
+}

@@ -1,0 +1,138 @@
+package io.e3fx.app.shell.settings;
+
+import atlantafx.base.theme.PrimerDark;
+import atlantafx.base.theme.PrimerLight;
+import io.e3fx.app.ui.Subscriptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import javafx.application.Application;
+import javafx.application.ColorScheme;
+import javafx.application.ConditionalFeature;
+import javafx.application.Platform;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.ListChangeListener;
+import javafx.scene.Scene;
+import javafx.stage.Window;
+
+/** The colour theme and zoom level of all windows. Changes apply immediately. Confined to the FX thread. */
+public final class Theme implements AutoCloseable {
+
+    public static final int DEFAULT_ZOOM_PERCENT = 100;
+
+    /** The available zoom levels in percent, ascending. */
+    static final List<Integer> ZOOMS = List.of(80, 90, DEFAULT_ZOOM_PERCENT, 110, 125, 150, 175, 200);
+
+    /** Matches pixel lengths in a style sheet, except 1px hairlines, which are not scaled. */
+    private static final Pattern LENGTH = Pattern.compile("(?<![\\w.])(?!1px)(\\d+)px");
+
+    private static final String COMMON_NAME = "app.css";
+    private static final String COMMON = sheet(COMMON_NAME);
+    private static final String LIGHT = sheet("light.css");
+    private static final String DARK = sheet("dark.css");
+
+    /** For displays without a compositor, where a menu's shadow and rounded corners would be drawn white. */
+    private static final String OPAQUE = sheet("opaque.css");
+
+    private final ObjectProperty<Settings.Appearance> appearance;
+    private final ObjectProperty<Integer> zoomPercent = new SimpleObjectProperty<>(DEFAULT_ZOOM_PERCENT);
+    private String common = COMMON;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /** Applies the theme to every window that is shown from now on. */
+    public Theme(Settings.Appearance initial) {
+        this.appearance = new SimpleObjectProperty<>(initial);
+        ListChangeListener<Window> onNewWindows = change -> {
+            while (change.next()) {
+                change.getAddedSubList().forEach(this::applyTo);
+            }
+        };
+        Window.getWindows().addListener(onNewWindows);
+        subscriptions.add(() -> Window.getWindows().removeListener(onNewWindows));
+        subscriptions.add(appearance.subscribe(_ -> apply()));
+        subscriptions.add(zoomPercent.subscribe((_, percent) -> {
+            common = zoomed(percent);
+            List.copyOf(Window.getWindows()).forEach(this::applyTo);
+        }));
+        subscriptions.add(Platform.getPreferences().colorSchemeProperty().subscribe(_ -> apply()));
+    }
+
+    public ObjectProperty<Settings.Appearance> appearanceProperty() {
+        return appearance;
+    }
+
+    public ObjectProperty<Integer> zoomPercentProperty() {
+        return zoomPercent;
+    }
+
+    /** Zooms in by the given number of steps, or out if it is negative. */
+    public void zoom(int steps) {
+        int now = ZOOMS.indexOf(zoomPercent.get());
+        zoomPercent.set(ZOOMS.get(Math.clamp(now + steps, 0, ZOOMS.size() - 1)));
+    }
+
+    /** Whether the colours are dark at the moment. */
+    public boolean isDark() {
+        return switch (appearance.get()) {
+            case LIGHT -> false;
+            case DARK -> true;
+            case SYSTEM -> Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
+        };
+    }
+
+    /** Switches between the light and dark themes. */
+    public void toggle() {
+        appearance.set(isDark() ? Settings.Appearance.LIGHT : Settings.Appearance.DARK);
+    }
+
+    /** Applies the style sheets to a scene, even before its window is shown. */
+    public void applyTo(Scene scene) {
+        scene.getStylesheets().setAll(common, isDark() ? DARK : LIGHT);
+        if (!Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW)) {
+            scene.getStylesheets().add(OPAQUE);
+        }
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private void apply() {
+        Application.setUserAgentStylesheet(
+                isDark() ? new PrimerDark().getUserAgentStylesheet() : new PrimerLight().getUserAgentStylesheet());
+        List.copyOf(Window.getWindows()).forEach(this::applyTo);
+    }
+
+    private void applyTo(Window window) {
+        if (window.getScene() != null) {
+            applyTo(window.getScene());
+        }
+    }
+
+    /** Returns the URL of the common style sheet with its lengths scaled by this percentage. */
+    private static String zoomed(int percent) {
+        if (percent == DEFAULT_ZOOM_PERCENT) {
+            return COMMON;
+        }
+        try (InputStream in = Objects.requireNonNull(Theme.class.getResourceAsStream(COMMON_NAME))) {
+            String sheet = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            String larger = LENGTH.matcher(sheet)
+                    .replaceAll(length -> Integer.parseInt(length.group(1)) * percent / 100.0 + "px");
+            return "data:text/css;base64,"
+                    + Base64.getEncoder().encodeToString(larger.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot read a bundled style sheet", failure);
+        }
+    }
+
+    private static String sheet(String name) {
+        return Objects.requireNonNull(Theme.class.getResource(name), name).toExternalForm();
+    }
+}

@@ -1,0 +1,111 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.undo.WindowChanges;
+import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.keys.editor.EditorView;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.keys.browser.DirectoryView;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.util.Optional;
+import java.util.Set;
+import javafx.beans.property.ObjectProperty;
+import javafx.scene.Node;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+
+/** The tabs of the open keys, above the selected key's value or the selected directory's table. */
+final class CenterPane extends BorderPane implements AutoCloseable {
+
+    private final ClusterViewModel cluster;
+    private final EditorView editor;
+    private final DirectoryView directory;
+    private final Banner denial = new Banner();
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /**
+     * Creates the pane.
+     *
+     * @param tabs shown at the top
+     * @param columns the column widths of the directory table
+     */
+    CenterPane(
+            ClusterViewModel cluster,
+            Node tabs,
+            KeyCommands commands,
+            ObjectProperty<ColumnWidths> columns,
+            PageContext context) {
+        this.cluster = cluster;
+        denial.setId("write-denied");
+        setTop(new VBox(tabs, denial));
+        editor = new EditorView(
+                cluster.editor(),
+                commands,
+                context.values(),
+                context.failureMessages(),
+                new WindowChanges(cluster.changes(), context.texts()));
+        directory = new DirectoryView(cluster.keys(), commands, columns, context.texts(), context.clock());
+        subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
+    }
+
+    /** Registers the column commands of the directory table. */
+    void register(CommandTable table) {
+        table.on(AppCommand.FIT_COLUMNS, directory::fitColumns).on(AppCommand.RESET_COLUMNS, directory::resetColumns);
+    }
+
+    /** Starts editing the selected key. */
+    void edit() {
+        cluster.editor().edit();
+        editor.focus();
+    }
+
+    /** Disables or enables editing and deleting keys. */
+    void setReadOnly(boolean isReadOnly) {
+        editor.setReadOnly(isReadOnly);
+    }
+
+    /** Disables the commands that the user's roles rule out, and shows the reason. */
+    void showDenied(Set<AppCommand> denied, Optional<String> reason) {
+        directory.setDenied(denied.contains(AppCommand.NEW_KEY), denied.contains(AppCommand.DELETE));
+        reason.ifPresentOrElse(text -> denial.display(Banner.Tone.INFO, text, ""), denial::hide);
+    }
+
+    /** Toggles between the value and the diff of its draft. */
+    void toggleComparison() {
+        editor.toggleComparison();
+    }
+
+    /** The view of the selected key; hidden while a directory is shown. */
+    EditorView editor() {
+        return editor;
+    }
+
+    void focusValue() {
+        editor.focus();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        editor.close();
+        directory.close();
+    }
+
+    private void show(EditState state) {
+        Optional<Key> path = state.path();
+        boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
+        boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
+        if (state.typed().isEmpty()
+                && (isDirectory || state.shown().filter(KeyNode::isDirectory).isPresent())) {
+            directory.show(path.orElse(Key.ROOT));
+            setCenter(directory);
+        } else {
+            setCenter(editor);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.shell.settings.KnownClusters;
+import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.keys.tabs.RestoredDrafts;
+import io.e3fx.app.keys.tabs.RestoredTabs;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.util.Subscription;
+
+/**
+ * Passes the cluster ID to listeners on the first successful connection, so that they can restore their saved state.
+ * Confined to the FX thread.
+ */
+final class ClusterIdentification {
+
+    private final ClusterViewModel cluster;
+    private final List<Consumer<String>> listeners;
+    private boolean isIdentified;
+
+    private ClusterIdentification(ClusterViewModel cluster, List<Consumer<String>> listeners) {
+        this.cluster = cluster;
+        this.listeners = List.copyOf(listeners);
+    }
+
+    /** Restores a page's saved drafts, marks and tabs, and keeps saving them until unsubscribed. */
+    static Subscription restore(Page page, ClusterViewModel cluster, SettingsStore settingsStore) {
+        RestoredDrafts drafts = new RestoredDrafts(page);
+        RestoredTabs keys = new RestoredTabs(
+                cluster.tabs(),
+                cluster.access(),
+                page.context().background(),
+                cluster.keys().top());
+        ClusterIdentification identification = new ClusterIdentification(
+                cluster,
+                List.of(
+                        drafts::open,
+                        id -> openMarks(id, cluster, settingsStore),
+                        id -> keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now))));
+        return cluster.statusProperty()
+                .subscribe(identification::changed)
+                .and(keys::close)
+                .and(drafts::close);
+    }
+
+    private static void openMarks(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
+        cluster.bookmarks()
+                .open(
+                        settingsStore.marks(id).bookmarks(),
+                        now -> settingsStore.rememberMarks(
+                                id,
+                                new KnownClusters.Marks(now, settingsStore.marks(id).watched())));
+        cluster.watched()
+                .open(
+                        settingsStore.marks(id).watched(),
+                        now -> settingsStore.rememberMarks(
+                                id, new KnownClusters.Marks(settingsStore.marks(id).bookmarks(), now)));
+    }
+
+    private void changed(ConnectionStatus status) {
+        if (!isIdentified && status.isConnected()) {
+            cluster.session().clusterId().ifPresent(id -> {
+                isIdentified = true;
+                listeners.forEach(listener -> listener.accept(id));
+            });
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.local.experiments.ExperimentsViewModel;
+import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.Keyspaces;
+import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.UnexpectedReplyException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.BorderPane;
+
+/**
+ * The content of a cluster's tab: a page for each keyspace, of which one is shown. A page is created when it is first needed
+ * and keeps its state until the tab is closed. Confined to the FX thread.
+ */
+public final class ClusterPages extends BorderPane implements AutoCloseable {
+
+    private static final int NOT_FOUND = 404;
+
+    private final MemberActions actions;
+    private final SettingsStore settingsStore;
+    private final PageContext context;
+    private final PagesHost host;
+    private final Keyspaces keyspaces;
+    private final TimelineViewModel timeline;
+    private final Map<ApiVersion, Workspace> pages = new EnumMap<>(ApiVersion.class);
+    private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
+    private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
+    private final Optional<SnapshotSession> snapshot;
+    private boolean isClosed;
+
+    /** Connects, and shows the keyspace of the connection's API. */
+    public ClusterPages(
+            ConnectionSettings access, MemberActions actions, SettingsStore settingsStore, PageContext context, PagesHost host) {
+        this(access, Optional.empty(), actions, settingsStore, context, host);
+    }
+
+    /** Shows a snapshot, and closes it with the page. */
+    public ClusterPages(SnapshotSession snapshot, SettingsStore settingsStore, PageContext context, PagesHost host) {
+        this(snapshot.access(), Optional.of(snapshot), MemberActions.none(), settingsStore, context, host);
+    }
+
+    private ClusterPages(
+            ConnectionSettings access,
+            Optional<SnapshotSession> snapshot,
+            MemberActions actions,
+            SettingsStore settingsStore,
+            PageContext context,
+            PagesHost host) {
+        this.snapshot = snapshot;
+        this.actions = actions;
+        this.settingsStore = settingsStore;
+        this.context = context;
+        this.host = host;
+        this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
+        this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
+        show(open(access));
+    }
+
+    /** The page that is shown. */
+    public ObservableValue<Workspace> shownProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
+    public Workspace shown() {
+        return shown.get();
+    }
+
+    /** The connection of the page that is shown. */
+    public ConnectionSettings access() {
+        return access(shown());
+    }
+
+    /** The pages that exist, the shown one first. */
+    public List<Workspace> all() {
+        return Stream.concat(Stream.of(shown()), pages.values().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the cluster serves the API that is not shown. */
+    public boolean hasOther() {
+        return counts.get().serves(access().api().other());
+    }
+
+    /** Shows the page of this keyspace. */
+    public void show(ApiVersion api) {
+        Workspace page = pages.get(api);
+        show(page == null ? open(access().with(api)) : page);
+    }
+
+    /** Switches to a workspace, keeping the selection of the navigation rail. */
+    public void show(Workspace page) {
+        keyspaces.show(access(page).api());
+        Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
+        if (snapshot.isEmpty()) {
+            timeline.follow(page.cluster().session(), page.cluster().members());
+        }
+        setCenter(page);
+        shown.set(page);
+    }
+
+    /** Replaces the shown page by one with this connection. The other page stays, since each API has its own users. */
+    public void renew(ConnectionSettings access) {
+        Workspace old = shown();
+        pages.remove(access(old).api());
+        old.close();
+        show(open(access));
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        timeline.close();
+        shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
+        keyspaces.close();
+        pages.values().forEach(Workspace::close);
+    }
+
+    private Workspace open(ConnectionSettings access) {
+        PageContext ofApi = access.api() == ApiVersion.V3 ? context.variant(ApiVersion.V3.toString()) : context;
+        PageContext own = snapshot.isPresent() ? ofApi.variant("snapshot") : ofApi;
+        ClusterViewModel cluster = new ClusterViewModel(
+                snapshot.map(SnapshotSession::opener).orElseGet(() -> keyspaces.opener(access)),
+                actions,
+                timeline,
+                own);
+        Workspace page = new Workspace(cluster, counts, settingsStore, own, host);
+        pages.put(access.api(), page);
+        cluster.statusProperty()
+                .map(ConnectionStatus::problem)
+                .subscribe((_, _) -> context.background().mailbox().post(this::leaveDisabledV2));
+        return page;
+    }
+
+    /** Opens the other keyspace's page in the background if the user watches keys in it. */
+    private void accept(KeyCounts now) {
+        if (isClosed) {
+            return;
+        }
+        counts.set(now);
+        ApiVersion other = access().api().other();
+        boolean isWatched = keyspaces.clusterId(other).stream()
+                .anyMatch(id -> !settingsStore.marks(id).watched().isEmpty());
+        if (isWatched && now.of(other).isPresent() && !pages.containsKey(other)) {
+            var _ = open(access().with(other));
+        }
+    }
+
+    /** A tab may have been left on v2 before the cluster disabled that API. */
+    private void leaveDisabledV2() {
+        ConnectionStatus status = shown().cluster().statusProperty().get();
+        boolean isDisabled = status.endpoint().isEmpty()
+                && status.problem().orElse(null) instanceof UnexpectedReplyException notEtcd
+                && notEtcd.httpStatus() == NOT_FOUND;
+        if (!isClosed && isDisabled && pages.keySet().equals(Set.of(ApiVersion.V2))) {
+            renew(access().with(ApiVersion.V3));
+            settingsStore.rememberKeyspace(access());
+        }
+    }
+
+    private static ConnectionSettings access(Workspace page) {
+        return page.cluster().session().access();
+    }
+}

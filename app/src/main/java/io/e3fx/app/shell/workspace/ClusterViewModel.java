@@ -1,0 +1,292 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.undo.ChangesViewModel;
+import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.editor.EditorViewModel;
+import io.e3fx.app.local.experiments.ExperimentsViewModel;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.cluster.health.HealthViewModel;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.cluster.leases.LeasesViewModel;
+import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.local.logs.LogsViewModel;
+import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.MarkedKeys;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.console.RequestsViewModel;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.KubernetesGuard;
+import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.keys.tabs.KeyTabsViewModel;
+import io.e3fx.app.keys.tabs.TabsSync;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/**
+ * An open cluster: its session and the view-models that track it. Other features subscribe to watch updates with {@link
+ * #onWatchUpdates}. Confined to the FX thread.
+ */
+public final class ClusterViewModel implements ShownCluster, AutoCloseable {
+
+    private final MemberActions memberActions;
+    private final KeyspaceSession session;
+    private final Background background;
+    private final KubernetesGuard guard;
+    private final ReadOnlyObjectWrapper<KubernetesGuard.State> guardState =
+            new ReadOnlyObjectWrapper<>(KubernetesGuard.State.IDLE);
+    private final TasksViewModel tasks;
+    private final ChangesViewModel changes;
+    private final KeyTreeViewModel keys;
+    private final EditorViewModel editor;
+    private final KeyTabsViewModel tabs;
+    private final MarkedKeys bookmarks = new MarkedKeys();
+    private final MarkedKeys watched = new MarkedKeys();
+    private final MembersViewModel members;
+    private final TimelineViewModel timeline;
+    private final HealthViewModel health;
+    private final RequestsViewModel requests;
+    private final InstantSource leaseClock;
+    private final Optional<LeasesViewModel> leases;
+    private final Optional<LogsViewModel> logs;
+    private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
+    private final ReadOnlyObjectWrapper<ConnectionStatus> status =
+            new ReadOnlyObjectWrapper<>(ConnectionStatus.CONNECTING);
+    private final Subscriptions subscriptions = new Subscriptions();
+    private ConnectionStatus watch = ConnectionStatus.CONNECTING;
+
+    /** Opens the session; {@link #start()} connects it. */
+    public ClusterViewModel(
+            KeyspaceSession.Opener opener,
+            MemberActions memberActions,
+            TimelineViewModel timeline,
+            PageContext context) {
+        this.timeline = timeline;
+        this.memberActions = memberActions;
+        members = new MembersViewModel(memberActions);
+        requests = new RequestsViewModel(this::memberName);
+        FxMailbox mailbox = context.background().mailbox();
+        FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, this::acceptWatchUpdates);
+        FxBatch<ObservedCluster> views = new FxBatch<>(mailbox, members::accept);
+        FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
+        session = opener.open(updates::add, views::add, sent::add);
+        background = context.background();
+        guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
+
+        health = new HealthViewModel(session, context.texts(), context.clock());
+        Runnable checkHealth = () -> health.accept(members.clusterProperty().get(), status.get());
+        subscriptions.add(members.clusterProperty().subscribe(checkHealth));
+        subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
+        leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
+        leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), leaseClock));
+        logs = memberActions instanceof LocalViewModel local
+                ? Optional.of(new LogsViewModel(local, context.background()))
+                : Optional.empty();
+        tasks = new TasksViewModel(context.background(), context.clock());
+        changes = new ChangesViewModel(
+                guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
+        keys = new KeyTreeViewModel(
+                session.access().start(),
+                session.has(Trait.HIDDEN_KEYS),
+                access(),
+                context.background(),
+                context.failureMessages());
+        editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
+        onWatchUpdates(editor::accept);
+        tabs = new KeyTabsViewModel(editor::draftKeys);
+        subscriptions.add(new TabsSync(keys, tabs, editor).follow());
+        subscriptions.add(members.clusterProperty()
+                .map(cluster -> cluster.leader().map(ObservedMember::raftTerm))
+                .subscribe((_, _) -> keys.leaderChanged()));
+        subscriptions.add(keys.freshnessProperty().subscribe(tree -> status.set(watch.with(tree))));
+    }
+
+    @Override
+    public KeyspaceSession session() {
+        return session;
+    }
+
+    /** Reads and writes keys, recording each write in the journal. */
+    @Override
+    public JournaledKeys access() {
+        return changes.keys();
+    }
+
+    @Override
+    public KubernetesGuard kubernetesGuard() {
+        return guard;
+    }
+
+    @Override
+    public ReadOnlyObjectProperty<KubernetesGuard.State> guardStateProperty() {
+        return guardState.getReadOnlyProperty();
+    }
+
+    /** The changes made through this window. */
+    public ChangesViewModel changes() {
+        return changes;
+    }
+
+    /** The bulk operations on keys. */
+    public TasksViewModel tasks() {
+        return tasks;
+    }
+
+    @Override
+    public KeyTreeViewModel keys() {
+        return keys;
+    }
+
+    @Override
+    public EditorViewModel editor() {
+        return editor;
+    }
+
+    /** The open keys and directories. */
+    public KeyTabsViewModel tabs() {
+        return tabs;
+    }
+
+    public MarkedKeys bookmarks() {
+        return bookmarks;
+    }
+
+    /** The keys and directories for which the user is notified of changes by other clients. */
+    public MarkedKeys watched() {
+        return watched;
+    }
+
+    public HealthViewModel health() {
+        return health;
+    }
+
+    public MembersViewModel members() {
+        return members;
+    }
+
+    /** The history of the cluster, which the pages of both keyspaces share. */
+    public TimelineViewModel timeline() {
+        return timeline;
+    }
+
+    public MemberActions memberActions() {
+        return memberActions;
+    }
+
+    @Override
+    public ReadOnlyObjectProperty<ConnectionStatus> statusProperty() {
+        return status.getReadOnlyProperty();
+    }
+
+    /** The request log. */
+    public RequestsViewModel requests() {
+        return requests;
+    }
+
+    /** The leases; empty if the API does not support them. */
+    public Optional<LeasesViewModel> leases() {
+        return leases;
+    }
+
+    /** The clock that schedules lease polls. It is fixed for a snapshot, so each lease is read only once. */
+    InstantSource leaseClock() {
+        return leaseClock;
+    }
+
+    /** The members' logs; empty unless the cluster is local. */
+    public Optional<LogsViewModel> logs() {
+        return logs;
+    }
+
+    /** The experiments; absent unless the cluster is local. */
+    public Optional<ExperimentsViewModel> experiments() {
+        return memberActions instanceof LocalViewModel local ? Optional.of(local.experiments()) : Optional.empty();
+    }
+
+    @Override
+    public void onWatchUpdates(Consumer<? super List<WatchUpdate>> listener) {
+        listeners.add(listener);
+    }
+
+    @Override
+    public boolean isOwn(Key key, long modRevision) {
+        return changes.ownActivity(key, modRevision).isPresent();
+    }
+
+    /** Connects, and shows the start directory. */
+    void start() {
+        keys.open(keys.top());
+        keys.select(Optional.of(keys.top()));
+        session.start();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        tasks.close();
+        background.scheduler().start("session-close", session::close);
+    }
+
+    /** The name of the member at this endpoint, or its host and port if the name is unknown. */
+    public String memberName(Endpoint endpoint) {
+        return members.clusterProperty()
+                .get()
+                .at(endpoint)
+                .map(ObservedMember::name)
+                .orElse(endpoint.authority());
+    }
+
+    private void showGuard() {
+        guardState.set(guard.state());
+    }
+
+    private void acceptWatchUpdates(List<WatchUpdate> updates) {
+        keys.accept(updates);
+        listeners.forEach(listener -> listener.accept(updates));
+        for (WatchUpdate update : updates) {
+            watch = watch.after(update);
+            if (update instanceof WatchUpdate.Changed(Event event)) {
+                guard.observe(event.node());
+            } else if (update instanceof WatchUpdate.Reload) {
+                guard.forgetSample();
+                // After a failure, the next write takes the sample.
+                var _ = background.request(
+                        () -> {
+                            guard.check(List.of(), List.of());
+                            return true;
+                        },
+                        _ -> {},
+                        _ -> {});
+            }
+        }
+        status.set(watch.with(keys.freshnessProperty().get()));
+    }
+
+    /** Applies one of the app's own changes that a watch on the root does not report. */
+    private void acceptSilent(Event event) {
+        if (!session.has(Trait.HIDDEN_KEYS) && !session.has(Trait.SILENT_REFRESH)) {
+            return;
+        }
+        keys.acceptSilent(event);
+        listeners.forEach(listener -> listener.accept(List.of(new WatchUpdate.Changed(event))));
+    }
+}

@@ -1,0 +1,54 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.cluster.auth.AccountsTool;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Notice;
+import io.e3fx.app.page.Page;
+import io.e3fx.client.ClusterIdentity.Rollback;
+import java.util.Optional;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+
+/**
+ * Handles the two failures that retrying cannot fix. For rejected credentials it opens the sign-in dialog, once per failure.
+ * After a rollback it replaces the page, so that no revision of the old history survives in the tree or the undo journal.
+ * Both wait until no dialog is open. Confined to the FX thread.
+ */
+final class ConnectionRecovery {
+
+    private final Page page;
+    private final Runnable replacePage;
+    private boolean hasPrompted;
+
+    ConnectionRecovery(Page page, Runnable replacePage) {
+        this.page = page;
+        this.replacePage = replacePage;
+    }
+
+    /** Call it regularly, and only while the page is visible. */
+    void check(ConnectionStatus status) {
+        hasPrompted &= !status.isConnected();
+        if (status.isConnected() || isDialogOpen()) {
+            return;
+        }
+        if (status.needsLogin() && !hasPrompted) {
+            hasPrompted = true;
+            AccountsTool.signIn(page);
+        }
+        status.rollback().ifPresent(this::reload);
+    }
+
+    private void reload(Rollback rollback) {
+        replacePage.run();
+        String text = page.text("rolledBack", Texts.number(rollback.fromIndex()), Texts.number(rollback.toIndex()));
+        // Unlike a toast, a notice stays until the user has seen it.
+        page.host().notice(page.cluster(), Optional.of(new Notice(text, () -> {}, () -> {})));
+    }
+
+    private boolean isDialogOpen() {
+        return Window.getWindows().stream()
+                .anyMatch(window ->
+                        window instanceof Stage stage && page.host().window().equals(stage.getOwner()));
+    }
+}

@@ -1,0 +1,81 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.members.MemberData;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyAccess;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
+
+/**
+ * Shows a member's own data in the tree and the editor until the cluster has a quorum again. Only these two are switched, so
+ * every other feature keeps reading linearizably. Confined to the FX thread.
+ */
+final class MemberDataViewModel {
+
+    private final ShownCluster cluster;
+    private final Latest reads;
+    private final Consumer<EtcdException> failed;
+    private final ReadOnlyObjectWrapper<Optional<MemberData>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    MemberDataViewModel(ShownCluster cluster, Background background, Consumer<EtcdException> failed) {
+        this.cluster = cluster;
+        this.reads = new Latest(background);
+        this.failed = failed;
+    }
+
+    /** The data on display; absent while the page shows what the cluster has confirmed. */
+    ReadOnlyObjectProperty<Optional<MemberData>> shownProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
+    /** Whether {@link #show} is available: the cluster has no quorum, and the session can read a member's data. */
+    boolean isOffered() {
+        return cluster.statusProperty().get().lacksQuorum()
+                && cluster.session().memberData().isPresent();
+    }
+
+    /** Switches to the newest data that a member has. */
+    void show() {
+        cluster.session()
+                .memberData()
+                .ifPresent(source -> reads.request(
+                        source::newest,
+                        data -> {
+                            shown.set(Optional.of(data));
+                            readFrom(data.keys());
+                        },
+                        failed));
+    }
+
+    /**
+     * Follows the connection. A page that has never been connected switches at once. Any other page waits for the user,
+     * because its cached keys may be newer than the member's.
+     */
+    Subscription follow() {
+        return cluster.statusProperty().subscribe(this::accept).and(reads::cancel);
+    }
+
+    private void accept(ConnectionStatus status) {
+        if (status.isConnected()) {
+            reads.cancel();
+            if (shown.get().isPresent()) {
+                shown.set(Optional.empty());
+                readFrom(cluster.access());
+            }
+        } else if (status.endpoint().isEmpty() && shown.get().isEmpty() && isOffered()) {
+            show();
+        }
+    }
+
+    private void readFrom(KeyAccess keys) {
+        cluster.keys().readFrom(keys);
+        cluster.editor().readFrom(keys);
+    }
+}

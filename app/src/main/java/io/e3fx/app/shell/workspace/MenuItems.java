@@ -1,0 +1,90 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyCommands;
+import io.e3fx.icons.IconView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+
+/** Builds menu items that show the state of their commands. Confined to the FX thread. */
+public final class MenuItems {
+
+    private final Texts texts;
+    private final ObservableValue<CommandTable> table;
+    private final Consumer<AppCommand> run;
+
+    /**
+     * Creates items for whichever page is shown.
+     *
+     * @param table the commands of that page; holds null if there is none
+     */
+    public MenuItems(Texts texts, ObservableValue<CommandTable> table, Consumer<AppCommand> run) {
+        this.texts = texts;
+        this.table = table;
+        this.run = run;
+    }
+
+    /** Items for the commands of one page. */
+    MenuItems(Texts texts, CommandTable table) {
+        this(texts, new SimpleObjectProperty<>(table), table::run);
+    }
+
+    /** An item without an accelerator: only one item in a window may register it. */
+    public MenuItem item(AppCommand command) {
+        MenuItem item = command.isToggle() ? checkItem(command) : plainItem(command);
+        item.setText(texts.get(command.text()));
+        item.setMnemonicParsing(false);
+        table.flatMap(commands -> commands.enabledProperty(command))
+                .orElse(!command.needsCluster())
+                .subscribe(isEnabled -> item.setDisable(!isEnabled));
+        return item;
+    }
+
+    private MenuItem plainItem(AppCommand command) {
+        MenuItem item = new MenuItem();
+        command.icon().ifPresent(icon -> item.setGraphic(new IconView(icon)));
+        item.setOnAction(_ -> run.accept(command));
+        return item;
+    }
+
+    private MenuItem checkItem(AppCommand command) {
+        CheckMenuItem item = new CheckMenuItem();
+        ObservableValue<Boolean> isOn =
+                table.flatMap(commands -> commands.checkedProperty(command)).orElse(false);
+        isOn.subscribe(item::setSelected);
+        item.setOnAction(_ -> {
+            // JavaFX has flipped the check mark already, but the command may be rejected.
+            item.setSelected(isOn.getValue());
+            run.accept(command);
+        });
+        return item;
+    }
+
+    /** The command lines of the "Copy as" menu. */
+    public static List<MenuItem> copyAs(Function<AppCommand, MenuItem> item) {
+        return separated(CopyCommands.groups().stream()
+                .map(group -> group.stream().map(item).toList())
+                .toList());
+    }
+
+    /** The items of all groups that have any, with separators between the groups. */
+    public static List<MenuItem> separated(List<List<MenuItem>> groups) {
+        List<MenuItem> all = new ArrayList<>();
+        for (List<MenuItem> group : groups) {
+            if (!all.isEmpty() && !group.isEmpty()) {
+                all.add(new SeparatorMenuItem());
+            }
+            all.addAll(group);
+        }
+        return all;
+    }
+}

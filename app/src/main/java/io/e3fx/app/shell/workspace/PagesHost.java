@@ -1,0 +1,25 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.page.PageHost;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A page host that also gives access to other keyspaces and clusters. Confined to the FX thread. */
+public interface PagesHost extends PageHost {
+
+    /** Reopens the selected tab on the cluster that now responds at its endpoints. */
+    void showOtherCluster();
+
+    /** Starts the local cluster of the selected tab. */
+    void startLocalCluster();
+
+    /** Switches the selected tab to its other keyspace and returns that page; absent if the cluster has only one. */
+    Optional<Workspace> showOtherApi();
+
+    /** Switches to another open cluster, asking which if there are several, and runs the action on its page. */
+    void onOtherCluster(Workspace page, Consumer<Workspace> action);
+
+    /** Asks for a name and a size, and starts a local cluster with the data of a snapshot. */
+    void startLocalCopy(Path snapshot);
+}

@@ -1,0 +1,49 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.keys.search.SearchTool;
+import java.util.Set;
+
+/** The commands of a cluster's page that a snapshot does not have. */
+final class SnapshotCommands {
+
+    /** The commands that modify keys. */
+    static final Set<AppCommand> WRITES = Set.of(
+            AppCommand.NEW_KEY,
+            AppCommand.NEW_IN_ORDER,
+            AppCommand.FILES,
+            AppCommand.LOAD_SAMPLES,
+            AppCommand.EDIT,
+            AppCommand.SAVE,
+            AppCommand.REVERT,
+            AppCommand.COMPARE,
+            AppCommand.REPLACE,
+            AppCommand.RENAME,
+            AppCommand.MOVE_TO,
+            AppCommand.COPY_TO,
+            AppCommand.DUPLICATE,
+            AppCommand.TTL,
+            AppCommand.WRITE,
+            AppCommand.DELETE,
+            ImportExportTool.IMPORT);
+
+    private static final Set<AppCommand> CLUSTER_ONLY = Set.of(
+            AppCommand.RECONNECT,
+            AppCommand.PRODUCTION,
+            AppCommand.OTHER_API,
+            AppCommand.COPY_TO_OTHER_API,
+            AppCommand.CLUSTER_PAGE,
+            AppCommand.FOCUS_MEMBERS,
+            SearchTool.EXPIRING);
+
+    private SnapshotCommands() {}
+
+    static void withdrawFrom(CommandTable commands) {
+        WRITES.forEach(commands::withdraw);
+        CLUSTER_ONLY.forEach(commands::withdraw);
+        CopyCommands.groups().forEach(group -> group.forEach(commands::withdraw));
+    }
+}

@@ -1,0 +1,141 @@
+package io.e3fx.app.shell.workspace;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.ssh.SshTunnel;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.EtcdException;
+import io.e3fx.text.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import javafx.scene.control.Button;
+
+/** Shown while the page is out of date. States the age of the data and offers remedies. */
+final class StaleBanner {
+
+    private final Banner banner = new Banner();
+    private final Optional<SshTunnel> tunnel;
+    private final MemberActions members;
+    private final MemberDataViewModel memberData;
+    private final PageContext context;
+    private final Button start;
+    private final Button retry;
+    private final Button showOther;
+    private final Button signIn;
+    private final Button refresh;
+    private final Button showMemberData;
+
+    /**
+     * A banner that is hidden.
+     *
+     * @param tunnel the connection's SSH tunnel, whose failure is the cause to show
+     * @param startLocal starts the cluster if it was stopped here
+     * @param memberData is offered without a quorum
+     * @param reconnect takes up the connection again
+     * @param showOther shows the cluster that answers in the place of this one
+     * @param signIn asks for a user name and password
+     * @param refresh reloads the directories
+     */
+    StaleBanner(
+            Optional<SshTunnel> tunnel,
+            MemberActions members,
+            MemberDataViewModel memberData,
+            Runnable startLocal,
+            Runnable reconnect,
+            Runnable showOther,
+            Runnable signIn,
+            Runnable refresh,
+            PageContext context) {
+        this.tunnel = tunnel;
+        this.members = members;
+        this.memberData = memberData;
+        this.context = context;
+        this.start = small(Icon.START, "stale.start", startLocal);
+        this.retry = small(Icon.RESTART, "stale.retry", () -> {
+            tunnel.ifPresent(SshTunnel::retry);
+            reconnect.run();
+            if (memberData.shownProperty().get().isPresent()) {
+                memberData.show();
+            }
+        });
+        this.showOther = small(Icon.CONNECT, "stale.showOther", showOther);
+        this.signIn = small(Icon.CONNECT, "stale.signIn", signIn);
+        this.refresh = small(Icon.REFRESH, "stale.refresh", refresh);
+        this.showMemberData = small(Icon.KEY, "stale.showMemberData", memberData::show);
+        showMemberData.setId("show-member-data");
+    }
+
+    Banner banner() {
+        return banner;
+    }
+
+    /** Updates the banner. Call it periodically, since the text includes the age of the data. */
+    void show(ConnectionStatus now) {
+        if (now.state() == ConnectionStatus.State.OUTDATED) {
+            warn("stale.outdated", "", refresh);
+            return;
+        }
+        if (now.state() != ConnectionStatus.State.STALE) {
+            banner.hide();
+            return;
+        }
+        Optional<EtcdException> problem = now.problem();
+        boolean isOther = now.isDifferentCluster();
+        String message = tunnel.flatMap(SshTunnel::failure)
+                .map(failure -> failure.describe(context.texts()::get))
+                .or(() -> problem.map(context.failureMessages()))
+                .orElse("");
+        if (members.isStopped()) {
+            warn("stale.stopped", isOther ? message : "", start);
+        } else if (problem.filter(EtcdException::needsLogin).isPresent()) {
+            warn("stale.login", message, signIn);
+        } else if (now.needsLogin()) {
+            Texts texts = context.texts();
+            banner.display(Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
+        } else if (now.rollback().isPresent()) {
+            banner.display(Banner.Tone.WARNING, message, "");
+        } else if (isOther) {
+            warn("stale.other", message, showOther);
+        } else {
+            showOutage(now, message);
+        }
+    }
+
+    private void showOutage(ConnectionStatus now, String message) {
+        Texts texts = context.texts();
+        Instant present = context.clock().instant();
+        String age = Durations.text(Duration.between(now.since().orElse(present), present));
+        Optional<MemberData> shown = memberData.shownProperty().get();
+        if (shown.isPresent()) {
+            String source = texts.get(
+                    "stale.memberData.source",
+                    shown.get().endpoint(),
+                    Texts.number(shown.get().revision()));
+            warn(now.lacksQuorum() ? "stale.memberData" : "stale.title", source + " " + message, retry, age);
+        } else if (!now.lacksQuorum()) {
+            warn("stale.title", message, retry, age);
+        } else {
+            String title = texts.get(now.endpoint().isEmpty() ? "stale.noQuorum.noData" : "stale.noQuorum", age);
+            if (memberData.isOffered()) {
+                banner.display(Banner.Tone.WARNING, title, message, showMemberData, retry);
+            } else {
+                banner.display(Banner.Tone.WARNING, title, message, retry);
+            }
+        }
+    }
+
+    private void warn(String title, String message, Button button, Object... facts) {
+        banner.display(Banner.Tone.WARNING, context.texts().get(title, facts), message, button);
+    }
+
+    private Button small(Icon icon, String name, Runnable action) {
+        return Nodes.button(icon, context.texts().get(name), action, Styles.SMALL);
+    }
+}

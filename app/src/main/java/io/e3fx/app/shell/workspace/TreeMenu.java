@@ -1,0 +1,243 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.browser.TreeClipboard;
+import io.e3fx.app.keys.browser.TreeDrops;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.client.Key;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
+
+/**
+ * The tree's context menu and keyboard shortcuts. The menu is not attached to a control, so it only displays the
+ * shortcuts; the tree and the menu bar handle them. Confined to the FX thread.
+ */
+final class TreeMenu {
+
+    private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination CUT = new KeyCodeCombination(KeyCode.X, KeyCombination.SHORTCUT_DOWN);
+    private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
+
+    private final KeyTreeViewModel model;
+    private final CommandTable commands;
+    private final MenuItems factory;
+    private final TreeClipboard clipboard;
+    private final Texts texts;
+    private final MenuItem open;
+    private final MenuItem paste;
+    private final MenuItem openAll;
+    private final MenuItem closeAll;
+    private final MenuItem edit;
+    private final MenuItem copyValue;
+    private final Map<AppCommand, MenuItem> items = new HashMap<>();
+    private Set<AppCommand> denied = Set.of();
+
+    TreeMenu(
+            KeyTreeView tree,
+            KeyTreeViewModel model,
+            KeyspaceSession session,
+            CommandTable commands,
+            TreeDrops drops,
+            Texts texts) {
+        this.model = model;
+        this.commands = commands;
+        this.texts = texts;
+        factory = new MenuItems(texts, commands);
+        clipboard = new TreeClipboard(model, drops);
+        open = item("tree.menu.open", this::open);
+        paste = item("tree.menu.paste", PASTE, clipboard::paste);
+        openAll = item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded));
+        closeAll = item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll));
+        edit = item(AppCommand.EDIT);
+        copyValue = item(AppCommand.COPY_VALUE);
+        ContextMenu menu = session.isSnapshot() ? snapshotMenu() : menu(session.has(Trait.DIRECTORIES));
+        menu.setOnShowing(_ -> update());
+        tree.setMenu(menu);
+        tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+    }
+
+    private ContextMenu menu(boolean hasDirectories) {
+        MenuItem newDirectory = item(AppCommand.NEW_DIRECTORY);
+        newDirectory.setVisible(hasDirectories);
+        MenuItem delete = item(AppCommand.DELETE);
+        delete.setAccelerator(Shortcuts.DELETE);
+        ContextMenu menu = new ContextMenu();
+        menu.getItems()
+                .addAll(
+                        open,
+                        item(AppCommand.OPEN_IN_TAB),
+                        edit,
+                        new SeparatorMenuItem(),
+                        menu("tree.menu.find", items(AppCommand.Place.FIND)),
+                        menu(
+                                "tree.menu.new",
+                                item(AppCommand.NEW_KEY),
+                                newDirectory,
+                                item(AppCommand.NEW_IN_ORDER),
+                                item(AppCommand.FILES)),
+                        new SeparatorMenuItem(),
+                        item("tree.menu.cut", CUT, clipboard::cut),
+                        item("tree.menu.copy", COPY, clipboard::copy),
+                        paste,
+                        copyAs(),
+                        new SeparatorMenuItem(),
+                        item(AppCommand.RENAME),
+                        item(AppCommand.DUPLICATE),
+                        item(AppCommand.TTL),
+                        history(),
+                        more(),
+                        new SeparatorMenuItem(),
+                        delete);
+        return menu;
+    }
+
+    private ContextMenu snapshotMenu() {
+        return new ContextMenu(
+                open,
+                item(AppCommand.OPEN_IN_TAB),
+                item(SearchTool.BELOW),
+                new SeparatorMenuItem(),
+                item(AppCommand.RESTORE_KEYS),
+                item(ImportExportTool.COMPARE),
+                item(ImportExportTool.EXPORT),
+                new SeparatorMenuItem(),
+                item(AppCommand.COPY_PATH),
+                copyValue,
+                new SeparatorMenuItem(),
+                item(AppCommand.HISTORY),
+                item(AppCommand.DELETED),
+                item(AppCommand.BROWSE_REVISION),
+                new SeparatorMenuItem(),
+                openAll,
+                closeAll);
+    }
+
+    private Menu copyAs() {
+        Menu copyAs = menu("menu.copyAs");
+        copyAs.getItems().setAll(MenuItems.copyAs(this::item));
+        copyAs.getItems()
+                .addAll(
+                        new SeparatorMenuItem(),
+                        item(AppCommand.COPY_PATH),
+                        item("tree.menu.copyName", clipboard::copyNames),
+                        copyValue);
+        return copyAs;
+    }
+
+    private Menu history() {
+        Menu history =
+                menu("menu.past", item(AppCommand.HISTORY), item(AppCommand.DELETED), item(AppCommand.BROWSE_REVISION));
+        history.getItems().addAll(items(AppCommand.Place.PAST));
+        return history;
+    }
+
+    private Menu more() {
+        Menu more = menu("tree.menu.more", items(AppCommand.Place.MARK));
+        more.getItems()
+                .addAll(
+                        new SeparatorMenuItem(),
+                        item(AppCommand.MOVE_TO),
+                        item(AppCommand.COPY_TO),
+                        item(AppCommand.COPY_TO_OTHER_API),
+                        item(AppCommand.WRITE),
+                        new SeparatorMenuItem(),
+                        item("tree.menu.refresh", this::refresh),
+                        openAll,
+                        closeAll);
+        return more;
+    }
+
+    /** Disables these commands the next time the menu opens. */
+    void setDenied(Set<AppCommand> commands) {
+        denied = commands;
+    }
+
+    private void update() {
+        items.forEach((command, item) -> item.setDisable(
+                denied.contains(command) || !commands.enabledProperty(command).get()));
+        boolean isDirectory = selectedDirectory().isPresent();
+        edit.setDisable(isDirectory || denied.contains(AppCommand.EDIT));
+        copyValue.setDisable(isDirectory);
+        openAll.setDisable(!isDirectory);
+        closeAll.setDisable(!isDirectory);
+        paste.setDisable(clipboard.isEmpty());
+    }
+
+    private void pressed(KeyEvent press) {
+        if (Shortcuts.isDelete(press)) {
+            commands.run(AppCommand.DELETE);
+        } else if (COPY.match(press)) {
+            clipboard.copy();
+        } else if (CUT.match(press)) {
+            clipboard.cut();
+        } else if (PASTE.match(press)) {
+            clipboard.paste();
+        } else {
+            return;
+        }
+        press.consume();
+    }
+
+    private void open() {
+        Optional<Key> directory = selectedDirectory();
+        directory.ifPresent(model::open);
+        if (directory.isEmpty()) {
+            commands.run(AppCommand.FOCUS_EDITOR);
+        }
+    }
+
+    private void refresh() {
+        Key path = model.selectedProperty().get().orElse(Key.ROOT);
+        model.reload(model.isDirectory(path) ? path : path.parent());
+    }
+
+    private Optional<Key> selectedDirectory() {
+        return model.selectedProperty().get().filter(model::isDirectory);
+    }
+
+    private MenuItem[] items(AppCommand.Place place) {
+        return Tools.commands(place).stream().map(this::item).toArray(MenuItem[]::new);
+    }
+
+    private MenuItem item(AppCommand command) {
+        MenuItem item = factory.item(command);
+        command.shortcut().map(KeyCombination::valueOf).ifPresent(item::setAccelerator);
+        items.put(command, item);
+        return item;
+    }
+
+    private MenuItem item(String name, KeyCombination keys, Runnable action) {
+        MenuItem item = item(name, action);
+        item.setAccelerator(keys);
+        return item;
+    }
+
+    private Menu menu(String name, MenuItem... items) {
+        Menu menu = new Menu(texts.get(name), null, items);
+        menu.setMnemonicParsing(false);
+        return menu;
+    }
+
+    private MenuItem item(String name, Runnable action) {
+        return Nodes.menuItem(texts.get(name), action);
+    }
+}

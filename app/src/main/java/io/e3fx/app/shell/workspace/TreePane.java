@@ -1,0 +1,235 @@
+package io.e3fx.app.shell.workspace;
+
+import atlantafx.base.controls.CustomTextField;
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.Selection;
+import io.e3fx.app.keys.browser.TreeDrops;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyCount;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** The key tree with its filter, buttons and context menu, and a placeholder while there are no keys. */
+final class TreePane extends BorderPane implements AutoCloseable {
+
+    private final KeyTreeViewModel model;
+    private final ApiVersion api;
+    private final Texts texts;
+    private final CommandTable commands;
+    private final KeyTreeView tree;
+    private final CustomTextField filter = new CustomTextField();
+    private final EmptyState empty = new EmptyState();
+    private final TreeMenu menu;
+    private final Button newKey;
+    private final Button firstKey;
+    private final Label selectionCount = Nodes.paragraph("", "tree-chosen");
+    private final Button showOther;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    TreePane(
+            ShownCluster cluster,
+            ObservableValue<KeyCounts> counts,
+            CommandTable commands,
+            Consumer<String> find,
+            TreeDrops drops,
+            PageContext context) {
+        this.model = cluster.keys();
+        this.api = cluster.session().access().api();
+        this.texts = context.texts();
+        this.commands = commands;
+        getStyleClass().add("tree-pane");
+        setMinWidth(200);
+        tree = new KeyTreeView(model, texts, context.clock());
+        tree.setDrops(drops);
+        tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
+        boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
+        menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
+        buildFilter(find);
+        Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
+        newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
+        Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
+        Nodes.show(newDirectory, hasDirectories);
+        HBox title = new HBox(
+                Nodes.label(texts.get("tree.title"), "section-title"),
+                Nodes.spacer(),
+                newKey,
+                newDirectory,
+                button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
+        title.setAlignment(Pos.CENTER_LEFT);
+        title.getStyleClass().add("tree-title");
+        VBox head = new VBox(title, filter);
+        head.getStyleClass().add("tree-head");
+        setTop(head);
+        Nodes.show(empty, false);
+        StackPane keys = new StackPane();
+        Nodes.fill(keys, tree, empty);
+        setCenter(keys);
+        selectionCount.setMaxWidth(Double.MAX_VALUE);
+        setBottom(selectionCount);
+        subscriptions.add(model.selectionProperty().subscribe(this::showSelectionCount));
+        firstKey = Nodes.button(Icon.ADD_KEY, texts.get("tree.newKey"), () -> commands.run(AppCommand.NEW_KEY));
+        showOther = Nodes.button(Icon.KEY, texts.get("keyspace.show", api.other()), switchKeyspace, Styles.ACCENT);
+        showOther.setId("show-other-api");
+        empty.display(
+                Icon.KEY,
+                "",
+                "",
+                showOther,
+                firstKey,
+                Nodes.button(Icon.BOOK, texts.get("tree.samples"), () -> commands.run(AppCommand.LOAD_SAMPLES)));
+        if (cluster.session().isSnapshot()) {
+            empty.display(Icon.KEY, "", "");
+        }
+        subscriptions.add(counts.subscribe(this::explainEmpty));
+        empty.getStyleClass().add("empty-narrow");
+        subscriptions.add(model.treeProperty().subscribe(this::showEmpty));
+        tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
+    }
+
+    /** An empty keyspace points to the other one if that has keys. */
+    private void explainEmpty(KeyCounts counts) {
+        Optional<KeyCount> other = counts.of(api.other())
+                .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);
+        Nodes.show(showOther, other.isPresent());
+        Nodes.style(firstKey, Styles.ACCENT, other.isEmpty());
+        empty.setTexts(
+                other.map(count -> KeyspaceSwitch.message(count, api.other(), texts))
+                        .orElseGet(() -> texts.get("tree.none.title")),
+                texts.get(other.isPresent() ? "tree.none.other" : "tree.none.sentence", api));
+    }
+
+    /** Disables the commands that the user's roles rule out. */
+    void showDenied(Set<AppCommand> denied) {
+        newKey.setDisable(denied.contains(AppCommand.NEW_KEY));
+        menu.setDenied(denied);
+    }
+
+    void focusFilter() {
+        filter.requestFocus();
+        filter.selectAll();
+    }
+
+    /** Marks the keys that have unsaved edits. */
+    void showDrafts(ObservableValue<Set<Key>> keys) {
+        tree.setDrafts(keys);
+    }
+
+    /** Marks the bookmarked and the watched keys and directories. */
+    void showMarks(ObservableValue<List<Key>> bookmarks, ObservableValue<List<Key>> watched) {
+        tree.setBookmarks(bookmarks);
+        tree.setWatched(watched);
+    }
+
+    /** Focuses the tree, or the New Key button if the tree is empty. */
+    void focusTree() {
+        (empty.isVisible() ? firstKey : tree.control()).requestFocus();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        tree.close();
+    }
+
+    private void buildFilter(Consumer<String> find) {
+        filter.setId("filter");
+        filter.setPromptText(texts.get("tree.filter.prompt"));
+        filter.setAccessibleText(texts.get("tree.filter.accessible"));
+        filter.setTooltip(new Tooltip(texts.get("tree.filter.tooltip")));
+        filter.setLeft(new IconView(Icon.SEARCH));
+        Button clear =
+                Nodes.iconButton(Icon.CLOSE, texts.get("tree.filter.clear"), filter::clear, Styles.SMALL, "clear");
+        clear.setFocusTraversable(false);
+        filter.setRight(clear);
+        Nodes.shownWhen(clear, filter.textProperty().isNotEmpty());
+        HBox.setHgrow(filter, Priority.ALWAYS);
+        model.filterProperty().bind(filter.textProperty().map(text -> text.startsWith("/") ? text.substring(1) : text));
+        filter.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER && filter.getText().startsWith("/")) {
+                String typed = filter.getText();
+                filter.clear();
+                find.accept(typed);
+                focusTree();
+            } else if (press.getCode() == KeyCode.ESCAPE) {
+                filter.clear();
+                focusTree();
+            } else if (press.getCode() == KeyCode.DOWN) {
+                focusTree();
+            }
+        });
+    }
+
+    /** Redirects typing in the tree to the filter, where a leading slash starts a path. */
+    private void typed(KeyEvent typed) {
+        String text = typed.getCharacter();
+        boolean isText = !text.isBlank()
+                && !Character.isISOControl(text.charAt(0))
+                && !typed.isShortcutDown()
+                && !typed.isAltDown();
+        if (isText) {
+            focusFilter();
+            filter.setText(text);
+            filter.end();
+            typed.consume();
+        }
+    }
+
+    private void showEmpty(KeyTree now) {
+        boolean hasNone =
+                now.directory(model.top()).map(top -> top.children().isEmpty()).orElse(false);
+        if (hasNone == empty.isVisible()) {
+            return;
+        }
+        boolean hadFocus = tree.isFocusWithin() || empty.isFocusWithin();
+        Nodes.show(empty, hasNone);
+        Nodes.show(tree, !hasNone);
+        if (hadFocus) {
+            focusTree();
+        }
+    }
+
+    private void showSelectionCount(Selection now) {
+        int count = now.keys().size();
+        Nodes.show(selectionCount, count > 1);
+        if (count > 1) {
+            selectionCount.setText(
+                    now.omittedCount() == 0
+                            ? texts.get("tree.chosen", count)
+                            : texts.get("tree.chosen.most", count, now.omittedCount()));
+        }
+    }
+
+    private Button button(Icon icon, String name, AppCommand command) {
+        return Nodes.iconButton(icon, texts.get(name), () -> commands.run(command));
+    }
+}

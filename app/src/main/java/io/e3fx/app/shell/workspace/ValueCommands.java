@@ -1,0 +1,40 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.keys.editor.EditorView;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.ui.value.Finder;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.app.ui.value.ValuePane;
+import java.util.function.Consumer;
+
+/** The commands on the displayed value. Confined to the FX thread. */
+final class ValueCommands {
+
+    private ValueCommands() {}
+
+    static void register(CommandTable table, EditorView editor, ValueChoices choices) {
+        table.on(AppCommand.FIND, finding(editor, Finder::find))
+                .on(AppCommand.REPLACE, finding(editor, Finder::replace))
+                .on(AppCommand.FIND_NEXT, finding(editor, Finder::next))
+                .on(AppCommand.FIND_PREVIOUS, finding(editor, Finder::previous))
+                .on(AppCommand.GO_TO_LINE, value(editor, ValuePane::goToLine))
+                .on(AppCommand.FORMAT, value(editor, ValuePane::prettyPrint))
+                .on(AppCommand.MINIFY, value(editor, ValuePane::minify))
+                .toggle(
+                        AppCommand.WRAP,
+                        choices.wrapsProperty(),
+                        () -> choices.wrapsProperty()
+                                .set(!choices.wrapsProperty().get()));
+    }
+
+    /** Searches the visible text: the value, a comparison, or a merge result. */
+    private static Runnable finding(EditorView editor, Consumer<Finder> action) {
+        return () -> editor.shownFinder().ifPresent(action);
+    }
+
+    /** The action does nothing while a comparison or a merge hides the value. */
+    private static Runnable value(EditorView editor, Consumer<ValuePane> action) {
+        return () -> editor.shownValue().ifPresent(action);
+    }
+}

@@ -1,0 +1,463 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.cluster.auth.AccountsTool;
+import io.e3fx.app.keys.editor.DetailsView;
+import io.e3fx.app.keys.editor.EditorViewModel;
+import io.e3fx.app.keys.editor.RecentHistoryPane;
+import io.e3fx.app.keys.editor.TtlPane;
+import io.e3fx.app.keys.editor.TtlViewModel;
+import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.cluster.leases.LeasesTool;
+import io.e3fx.app.cluster.members.MemberStrip;
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.Safeguard;
+import io.e3fx.app.page.Tool;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.page.WritePermissions;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.session.SnapshotSummary;
+import io.e3fx.app.connect.snapshot.SnapshotStrip;
+import io.e3fx.app.keys.tabs.TabCommands;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SplitPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+
+/**
+ * The pages of one keyspace, with the navigation rail and the member strip. This class does layout and wiring; the key
+ * commands are in {@link KeyCommands} and the state is in {@link ClusterViewModel}.
+ */
+public final class Workspace extends BorderPane implements AutoCloseable {
+
+    private static final double MIN_CENTER_WIDTH = 340;
+    private static final double MIN_DETAILS_WIDTH = 200;
+    private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
+
+    /** The commands of {@link AppCommand.Place#PAGE} that do not act on keys. */
+    private static final Set<AppCommand> FOR_EVERY_PAGE = Set.of(
+            AppCommand.REFRESH,
+            AppCommand.RECONNECT,
+            AppCommand.OTHER_API,
+            AppCommand.PRODUCTION,
+            AppCommand.FOCUS_MEMBERS);
+
+    /** The commands that act on a draft without writing it. */
+    private static final Set<AppCommand> FOR_DRAFTS = Set.of(AppCommand.REVERT, AppCommand.COMPARE);
+
+    private final ClusterViewModel cluster;
+    private final Texts texts;
+    private final SettingsStore settingsStore;
+    private final TreePane treePane;
+    private final CenterPane center;
+    private final DetailsView detailsView;
+    private final MemberStrip membersView;
+    private final MemberDataViewModel memberData;
+    private final StaleBanner stale;
+    private final ConnectionRecovery recovery;
+    private final Safeguard safeguard;
+    private final WritePermissions permissions;
+    private final SplitPane split;
+    private final ToolPanes panes;
+    private final List<Tool> tools;
+    private final OperationCommands operations;
+    private final KeyCommands keyCommands;
+    private final TabCommands tabs;
+    private final ObservableValue<KeyCounts> counts;
+    private final CommandTable commands = new CommandTable();
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /** Builds the page and connects to the cluster. Closing the page also closes {@code cluster}. */
+    public Workspace(
+            ClusterViewModel cluster,
+            ObservableValue<KeyCounts> counts,
+            SettingsStore settingsStore,
+            PageContext context,
+            PagesHost host) {
+        this.cluster = cluster;
+        this.texts = context.texts();
+        this.settingsStore = settingsStore;
+        this.counts = counts;
+        Settings.Dividers dividers = settingsStore.settings().dividers();
+        getStyleClass().add("workspace");
+        safeguard = new Safeguard(cluster, context, host);
+        Page page = new Page(cluster, safeguard, context, host);
+        permissions = new WritePermissions(cluster, context.background());
+        operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
+        keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
+        // A member serves its data without a quorum, but a login or a lookup of roles needs one.
+        memberData = new MemberDataViewModel(
+                cluster,
+                context.background(),
+                problem -> host.warn(
+                        problem.is(Reason.NO_QUORUM)
+                                ? texts.get("stale.memberData.needsLogin")
+                                : context.failureMessages().apply(problem)));
+        stale = new StaleBanner(
+                cluster.session().access().ssh(),
+                cluster.memberActions(),
+                memberData,
+                host::startLocalCluster,
+                cluster.session()::reconnect,
+                host::showOtherCluster,
+                () -> AccountsTool.signIn(page),
+                () -> commands.run(AppCommand.REFRESH),
+                context);
+        recovery = new ConnectionRecovery(page, host::showOtherCluster);
+        treePane = new TreePane(cluster, counts, commands, keyCommands::find, operations, context);
+        tabs = new TabCommands(page, cluster.tabs());
+        center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);
+        detailsView = new DetailsView(
+                cluster.editor(),
+                texts,
+                ttlPane(context),
+                cluster.session()
+                        .pastRevisions()
+                        .map(revisions -> new RecentHistoryPane(
+                                revisions, context.background(), texts, () -> commands.run(AppCommand.HISTORY))),
+                cluster.session().access(),
+                copyItems(),
+                context.background().mailbox());
+        membersView =
+                new MemberStrip(cluster.members(), () -> commands.run(AppCommand.CLUSTER_PAGE), texts, context.clock());
+        split = new SplitPane(treePane, center, detailsView);
+        center.setMinWidth(MIN_CENTER_WIDTH);
+        detailsView.setMinWidth(MIN_DETAILS_WIDTH);
+        split.setDividerPositions(dividers.tree(), dividers.details());
+        SplitPane.setResizableWithParent(treePane, false);
+        SplitPane.setResizableWithParent(detailsView, false);
+        panes = new ToolPanes(split, dividers.tools(), !isSnapshot(), context.texts());
+        panes.setStrip(cluster.session()
+                .snapshotSummary()
+                .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ImportExportTool.COMPARE, texts))
+                .orElseGet(this::strip));
+        panes.addBanner(stale.banner());
+        tools = Tools.of(page, cluster);
+        tools.forEach(tool -> tool.addTo(commands, panes));
+        commands.offer(panes::paletteActions);
+        setTop(safeguard.marks());
+        setCenter(panes);
+        keyCommands.register(commands);
+        center.register(commands);
+        ValueCommands.register(commands, center.editor(), context.choices());
+        operations.register(commands);
+        treePane.showDrafts(cluster.editor().draftKeysProperty());
+        treePane.showMarks(
+                cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
+        tabs.register(commands, panes.drawer(), center::focusValue);
+        register(host);
+        cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
+        subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
+        subscriptions.add(memberData.follow());
+        subscriptions.add(memberData.shownProperty().subscribe(() -> {
+            stale.show(cluster.statusProperty().get());
+            showDenied();
+        }));
+        subscriptions.add(safeguard.follow());
+        subscriptions.add(safeguard.keysReadOnlyProperty().subscribe(this::showDenied));
+        subscriptions.add(permissions.deniedProperty().subscribe(_ -> showDenied()));
+        subscriptions.add(permissions.follow());
+        subscriptions.add(settingsStore.productionProperty().subscribe(this::markProduction));
+        subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
+        cluster.start();
+    }
+
+    public ClusterViewModel cluster() {
+        return cluster;
+    }
+
+    /** The member's own data that the page shows for lack of a quorum. */
+    public Optional<MemberData> memberData() {
+        return memberData.shownProperty().get();
+    }
+
+    /** The variant of the texts for this page's API. */
+    public Texts texts() {
+        return texts;
+    }
+
+    public KeyTreeViewModel keys() {
+        return cluster.keys();
+    }
+
+    public EditorViewModel editor() {
+        return cluster.editor();
+    }
+
+    public MembersViewModel members() {
+        return cluster.members();
+    }
+
+    public Settings.Dividers dividers() {
+        double[] positions = split.getDividerPositions();
+        return new Settings.Dividers(
+                positions[0],
+                positions[1],
+                panes.drawer().divider(),
+                settingsStore.columnsProperty().get());
+    }
+
+    /** Runs the command. Returns false if this page has no action for it. */
+    public boolean run(AppCommand command) {
+        return commands.run(command);
+    }
+
+    public CommandTable commands() {
+        return commands;
+    }
+
+    /** Shows the key or directory at a typed path. */
+    public void openKey(String path) {
+        keyCommands.find(path);
+        commands.run(AppCommand.FOCUS_TREE);
+    }
+
+    /** Closes the tab of the key that is shown; false if none is open. */
+    public boolean closeShownTab() {
+        return panes.showsKeys() && tabs.closeShown();
+    }
+
+    /** Shows the page that the other workspace shows. */
+    void showSameAs(Workspace other) {
+        panes.showSameAs(other.panes);
+    }
+
+    /** Focuses the key tree, or the rail if another page is shown. */
+    public void focus() {
+        if (panes.showsKeys()) {
+            treePane.focusTree();
+        } else {
+            panes.focusRail();
+        }
+    }
+
+    /** The commands that this page has. */
+    public ObservableValue<Set<AppCommand>> offeredProperty() {
+        return counts.map(now -> {
+            Set<AppCommand> offered = new HashSet<>(commands.commands());
+            if (!now.serves(cluster.session().access().api().other())) {
+                offered.removeAll(Set.of(AppCommand.OTHER_API, AppCommand.COPY_TO_OTHER_API));
+            }
+            return offered;
+        });
+    }
+
+    /** Updates the displayed ages and downtimes. Call it periodically. */
+    public void tick() {
+        stale.show(cluster.statusProperty().get());
+        membersView.tick();
+    }
+
+    /**
+     * Prompts for a password, or replaces this page, if needed. Do not call it from a status listener, which it may
+     * remove.
+     */
+    public void recover() {
+        recovery.check(cluster.statusProperty().get());
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        tabs.close();
+        treePane.close();
+        center.close();
+        detailsView.close();
+        membersView.close();
+        operations.close();
+        tools.forEach(Tool::close);
+        cluster.close();
+    }
+
+    public boolean isSnapshot() {
+        return cluster.session().isSnapshot();
+    }
+
+    private List<MenuItem> copyItems() {
+        MenuItems items = new MenuItems(texts, commands);
+        return isSnapshot()
+                ? List.of(items.item(AppCommand.COPY_PATH), items.item(AppCommand.COPY_VALUE))
+                : MenuItems.copyAs(items::item);
+    }
+
+    private void registerSnapshot(SnapshotSummary snapshot, PagesHost host) {
+        SnapshotCommands.withdrawFrom(commands);
+        commands.on(AppCommand.LOCAL_COPY, () -> host.startLocalCopy(snapshot.path()))
+                .on(AppCommand.RESTORE_KEYS, () -> {
+                    List<Key> keys = operations.selected();
+                    host.onOtherCluster(this, other -> other.restore(cluster, keys));
+                });
+    }
+
+    /** Runs on the destination page, so that its journal records the restored keys. */
+    private void restore(ClusterViewModel snapshot, List<Key> keys) {
+        panes.showKeys();
+        for (Tool tool : tools) {
+            if (tool instanceof ImportExportTool exchange) {
+                exchange.restore(snapshot, keys);
+            }
+        }
+    }
+
+    private TtlPane ttlPane(PageContext context) {
+        TtlViewModel model = new TtlViewModel(
+                cluster.access(),
+                context.background(),
+                context.clock(),
+                editor()::reload,
+                (key, change) -> safeguard.beforeDetaching(List.of(key), change));
+        TtlPane pane = new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
+        cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
+        if (isSnapshot()) {
+            pane.showStoredTtl();
+        }
+        return pane;
+    }
+
+    private void showLease(long id) {
+        cluster.leases().ifPresent(leases -> leases.select(id));
+        commands.run(LeasesTool.OPEN);
+    }
+
+    private void register(PagesHost host) {
+        commands.guard(command -> {
+            if (actsOnKeys(command)) {
+                panes.showKeys();
+            }
+            Optional<String> denial = denial(command);
+            denial.ifPresent(host::warn);
+            return denial.isEmpty();
+        });
+        commands.on(AppCommand.EDIT, () -> {
+                    if (safeguard.mayWrite()) {
+                        center.edit();
+                    }
+                })
+                .toggle(AppCommand.PRODUCTION, safeguard.productionProperty(), this::toggleProduction)
+                .on(AppCommand.SAVE, editor()::save)
+                .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
+                .on(AppCommand.REVERT, editor()::revert)
+                .on(AppCommand.OTHER_API, host::showOtherApi)
+                .on(AppCommand.COPY_TO_OTHER_API, () -> copyToOtherApi(host))
+                .on(AppCommand.COPY_TO_CLUSTER, () -> copyToCluster(host))
+                .on(AppCommand.RECONNECT, cluster.session()::reconnect)
+                .on(AppCommand.KEYS_PAGE, () -> commands.run(AppCommand.FOCUS_TREE))
+                .on(AppCommand.CLUSTER_PAGE, () -> panes.open(ToolPanes.CLUSTER))
+                .on(AppCommand.FOCUS_TREE, treePane::focusTree)
+                .on(AppCommand.FOCUS_EDITOR, center::focusValue)
+                .on(AppCommand.FOCUS_MEMBERS, membersView::focus)
+                .on(AppCommand.FOCUS_TOOLS, this::focusTools);
+    }
+
+    /**
+     * Whether the command needs the Keys page. Undo and redo may target a text field, so they switch pages themselves.
+     */
+    private static boolean actsOnKeys(AppCommand command) {
+        return switch (command.place()) {
+            case WINDOW, RAIL, CLUSTER, EDIT -> false;
+            case FIND, KEYS, PAST, MARK -> true;
+            case PAGE -> !FOR_EVERY_PAGE.contains(command);
+        };
+    }
+
+    private HBox strip() {
+        KeyspaceSwitch keyspaces =
+                new KeyspaceSwitch(cluster.session().access().api(), () -> commands.run(AppCommand.OTHER_API), texts);
+        subscriptions.add(counts.subscribe(keyspaces::show));
+        HBox.setHgrow(membersView, Priority.ALWAYS);
+        HBox strip = new HBox(keyspaces, membersView);
+        strip.getStyleClass().add("strip");
+        return strip;
+    }
+
+    private void showDenied() {
+        Set<AppCommand> denied = isSnapshot() || memberData().isPresent()
+                ? SnapshotCommands.WRITES
+                : permissions.deniedProperty().get().keySet();
+        center.setReadOnly(safeguard.keysReadOnlyProperty().get() || denied.contains(AppCommand.EDIT));
+        center.showDenied(denied, roleDenial(AppCommand.EDIT).or(() -> roleDenial(AppCommand.NEW_KEY)));
+        treePane.showDenied(denied);
+        detailsView.setTtlDenied(denied.contains(AppCommand.TTL));
+    }
+
+    private Optional<String> denial(AppCommand command) {
+        boolean isWrite = SnapshotCommands.WRITES.contains(command) && !FOR_DRAFTS.contains(command);
+        return isWrite && memberData().isPresent()
+                ? Optional.of(texts.get("stale.memberData.readOnly"))
+                : roleDenial(command);
+    }
+
+    private Optional<String> roleDenial(AppCommand command) {
+        return Optional.ofNullable(permissions.deniedProperty().get().get(command))
+                .map(path -> texts.get("readOnly.denied", path));
+    }
+
+    /** The destination page does the copy, so that its journal records the writes. */
+    private void copyToOtherApi(PagesHost host) {
+        List<Key> keys = operations.selectedOrAll();
+        host.showOtherApi().ifPresent(other -> other.operations.copyFrom(cluster, keys));
+    }
+
+    private void copyToCluster(PagesHost host) {
+        List<Key> keys = operations.selectedOrAll();
+        host.onOtherCluster(this, other -> {
+            other.panes.showKeys();
+            other.operations.copyFrom(cluster, keys);
+        });
+    }
+
+    private void markProduction(List<String> marked) {
+        boolean isMarked = addresses().stream().anyMatch(marked::contains);
+        pseudoClassStateChanged(PRODUCTION, isMarked);
+        safeguard.setProduction(isMarked);
+    }
+
+    private void toggleProduction() {
+        if (getPseudoClassStates().contains(PRODUCTION)) {
+            settingsStore.unmarkProduction(addresses());
+        } else {
+            settingsStore.markProduction(addresses());
+        }
+    }
+
+    private List<String> addresses() {
+        return cluster.session().access().places();
+    }
+
+    /** The same shortcut focuses the drawer and closes it again. */
+    private void focusTools() {
+        if (panes.drawer().hasFocus()) {
+            panes.drawer().close();
+            treePane.focusTree();
+        } else {
+            panes.drawer().focusPane();
+        }
+    }
+
+    private void showStatus(ConnectionStatus now) {
+        Nodes.style(split, "stale", now.state() == ConnectionStatus.State.STALE);
+        stale.show(now);
+    }
+}

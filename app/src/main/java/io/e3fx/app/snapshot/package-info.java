@@ -1,5 +1,0 @@
-/** Opening a snapshot file, and the strip that describes it. */
-@NullMarked
-package io.e3fx.app.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Formats requests as curl, etcdctl and HTTPie commands, and parses curl commands. */
-@NullMarked
-package io.e3fx.app.terminal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * An editor for text of any size and content: row layout, edits with undo, and the view. Independent of keys and
- * formats.
- */
-@NullMarked
-package io.e3fx.app.text;
-
-import org.jspecify.annotations.NullMarked;

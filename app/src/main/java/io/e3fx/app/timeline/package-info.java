@@ -1,5 +1,0 @@
-/** The last hour of a cluster: roles, elections, faults, gaps without writes, and charts. */
-@NullMarked
-package io.e3fx.app.timeline;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,88 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.util.List;
+import java.util.Locale;
+import javafx.geometry.Pos;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** A persistent message with action buttons at the top of a pane. Hidden while there is no message. */
+public final class Banner extends HBox {
+
+    /** Below this width, text beside the buttons would wrap after every word. */
+    private static final double NARROW = 600;
+
+    /** The severity of a message. */
+    public enum Tone {
+        INFO,
+        WARNING,
+        DANGER
+    }
+
+    private final StackPane picture = new StackPane();
+    private final Label title = Nodes.label("", "banner-title");
+    private final Label message = Nodes.label("", "banner-sentence");
+    private final HBox buttons = new HBox();
+    private final VBox textBox = new VBox(title, message);
+
+    public Banner() {
+        getStyleClass().add("banner");
+        setAlignment(Pos.CENTER_LEFT);
+        setAccessibleRole(AccessibleRole.TEXT);
+        for (Label label : List.of(title, message)) {
+            label.setWrapText(true);
+            label.setMinHeight(USE_PREF_SIZE);
+        }
+        buttons.setAlignment(Pos.CENTER_RIGHT);
+        buttons.getStyleClass().add("banner-buttons");
+        buttons.setMinWidth(USE_PREF_SIZE);
+        textBox.setAlignment(Pos.CENTER_LEFT);
+        HBox.setHgrow(textBox, Priority.ALWAYS);
+        getChildren().addAll(picture, textBox, buttons);
+        widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(this::arrange);
+        hide();
+    }
+
+    /** Moves the buttons below the text when the banner is narrow. */
+    private void arrange(boolean isNarrow) {
+        Pane place = isNarrow ? textBox : this;
+        if (!place.equals(buttons.getParent())) {
+            ((Pane) buttons.getParent()).getChildren().remove(buttons);
+            place.getChildren().add(buttons);
+        }
+        buttons.setAlignment(isNarrow ? Pos.CENTER_LEFT : Pos.CENTER_RIGHT);
+    }
+
+    public void display(Tone tone, String newTitle, String newMessage, Node... newButtons) {
+        for (Tone each : Tone.values()) {
+            Nodes.style(this, each.name().toLowerCase(Locale.ROOT), each == tone);
+        }
+        picture.getChildren()
+                .setAll(new IconView(
+                        switch (tone) {
+                            case INFO -> Icon.INFO;
+                            case WARNING -> Icon.WARNING;
+                            case DANGER -> Icon.ERROR;
+                        }));
+        title.setText(newTitle);
+        message.setText(newMessage);
+        Nodes.show(message, !newMessage.isEmpty());
+        if (!buttons.getChildren().equals(List.of(newButtons))) {
+            buttons.getChildren().setAll(newButtons);
+        }
+        setAccessibleText(newTitle + " " + newMessage);
+        Nodes.show(this, true);
+    }
+
+    public void hide() {
+        Nodes.show(this, false);
+    }
+}

@@ -1,0 +1,82 @@
+package io.e3fx.app.ui;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Collects items from any thread and delivers them to the FX thread in ordered batches. A {@linkplain #throttled throttled}
+ * instance delivers the first batch on the next pulse, then at most ten per second. If the reader falls behind, {@link
+ * #add} blocks, so producers slow down and no item is lost. Thread-safe.
+ */
+public final class FxBatch<T> {
+
+    /** Holds a thousand items per second during a ten-second freeze, about as long as a user would wait. */
+    static final int MAX_PENDING = 10_000;
+
+    /** Ten updates per second look immediate and leave the FX thread mostly free for input. */
+    private static final Duration THROTTLE_INTERVAL = Duration.ofMillis(100);
+
+    private final FxMailbox mailbox;
+    private final Consumer<? super List<T>> reader;
+    private final List<T> pending = new ArrayList<>();
+    private boolean isScheduled;
+    private final long intervalNanos;
+    private long lastNanos;
+
+    private FxBatch(FxMailbox mailbox, Duration shortestInterval, Consumer<? super List<T>> reader) {
+        this.mailbox = mailbox;
+        this.intervalNanos = shortestInterval.toNanos();
+        this.reader = reader;
+        this.lastNanos = mailbox.scheduler().nanoTime() - intervalNanos;
+    }
+
+    /** Creates an instance that delivers on every pulse. */
+    public FxBatch(FxMailbox mailbox, Consumer<? super List<T>> reader) {
+        this(mailbox, Duration.ZERO, reader);
+    }
+
+    /** Creates an instance that delivers at most ten times per second. */
+    public static <T> FxBatch<T> throttled(FxMailbox mailbox, Consumer<? super List<T>> reader) {
+        return new FxBatch<>(mailbox, THROTTLE_INTERVAL, reader);
+    }
+
+    /** Adds an item, blocking while the batch is full. Drops the item if the thread is interrupted while waiting. */
+    public void add(T item) {
+        long waitNanos;
+        synchronized (this) {
+            try {
+                while (pending.size() >= MAX_PENDING) {
+                    wait();
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+            pending.add(item);
+            if (isScheduled) {
+                return;
+            }
+            isScheduled = true;
+            waitNanos = intervalNanos - (mailbox.scheduler().nanoTime() - lastNanos);
+        }
+        if (waitNanos <= 0) {
+            mailbox.post(this::deliver);
+        } else {
+            mailbox.postAfter(Duration.ofNanos(waitNanos), this::deliver);
+        }
+    }
+
+    private void deliver() {
+        List<T> batch;
+        synchronized (this) {
+            batch = List.copyOf(pending);
+            pending.clear();
+            isScheduled = false;
+            lastNanos = mailbox.scheduler().nanoTime();
+            notifyAll();
+        }
+        reader.accept(batch);
+    }
+}

@@ -1,0 +1,102 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import javafx.animation.AnimationTimer;
+import javafx.application.Platform;
+
+/**
+ * Accepts actions from any thread and runs them in order on the FX thread. All pending actions run in one pulse, so ten
+ * thousand events cause one screen update. Thread-safe.
+ */
+public final class FxMailbox {
+
+    private final Scheduler scheduler;
+    private final Consumer<Runnable> nextPulse;
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private boolean scheduled;
+
+    /**
+     * Creates a mailbox with an injected pulse.
+     *
+     * @param nextPulse receives a delivery task when actions are pending; must run it once, on the consuming thread
+     */
+    public FxMailbox(Scheduler scheduler, Consumer<Runnable> nextPulse) {
+        this.scheduler = scheduler;
+        this.nextPulse = nextPulse;
+    }
+
+    /** Creates a mailbox that delivers on the next JavaFX pulse. */
+    public static FxMailbox onPulse() {
+        return new FxMailbox(Scheduler.SYSTEM, delivery -> Platform.runLater(() -> new OneShot(delivery).start()));
+    }
+
+    /** Runs the action on the FX thread at the next pulse. */
+    public void post(Runnable action) {
+        boolean first;
+        synchronized (waiting) {
+            waiting.add(action);
+            first = !scheduled;
+            scheduled = true;
+        }
+        if (first) {
+            nextPulse.accept(this::deliver);
+        }
+    }
+
+    /** Runs the action on the FX thread after the given delay. */
+    public void postAfter(Duration wait, Runnable action) {
+        scheduler.start("mailbox-delay", () -> {
+            try {
+                scheduler.sleep(wait);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            post(action);
+        });
+    }
+
+    Scheduler scheduler() {
+        return scheduler;
+    }
+
+    private void deliver() {
+        List<Runnable> batch;
+        synchronized (waiting) {
+            batch = new ArrayList<>(waiting);
+            waiting.clear();
+            scheduled = false;
+        }
+        batch.forEach(FxMailbox::run);
+    }
+
+    /** An exception in one action must not prevent the later ones from running. */
+    private static void run(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException defect) {
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, defect);
+        }
+    }
+
+    /** Runs an action once, on the next frame. */
+    private static final class OneShot extends AnimationTimer {
+        private final Runnable action;
+
+        OneShot(Runnable action) {
+            this.action = action;
+        }
+
+        @Override
+        public void handle(long nowNanos) {
+            stop();
+            action.run();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.util.List;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+
+/** Factories for the small controls that all pages use, with their accessible names. */
+public final class Nodes {
+
+    private Nodes() {}
+
+    public static Label label(String text, String... styleClasses) {
+        Label label = new Label(text);
+        label.getStyleClass().addAll(styleClasses);
+        return label;
+    }
+
+    /** A label that wraps and always gets the height of all its lines. */
+    public static Label paragraph(String text, String... styleClasses) {
+        Label label = label(text, styleClasses);
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        return label;
+    }
+
+    public static Button button(Icon icon, String text, Runnable action, String... styleClasses) {
+        Button button = new Button(text, new IconView(icon));
+        button.setOnAction(_ -> action.run());
+        button.getStyleClass().addAll(styleClasses);
+        button.setMnemonicParsing(false);
+        return button;
+    }
+
+    /** An icon-only button; {@code name} is its tooltip and its accessible name. */
+    public static Button iconButton(Icon icon, String name, Runnable action, String... styleClasses) {
+        Button button = button(icon, "", action, styleClasses);
+        button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        button.getStyleClass().addAll("button-icon", "flat");
+        button.setAccessibleText(name);
+        // Created lazily: a page has dozens of tooltips, each with its own scene.
+        button.setOnMouseEntered(_ -> {
+            if (button.getTooltip() == null) {
+                button.setTooltip(new Tooltip(name));
+            }
+        });
+        return button;
+    }
+
+    /** Makes a button ignore the second click of a double-click, whose first click may have hit what was there before. */
+    public static void ignoreDoubleClicks(Button button) {
+        button.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            if (press.getClickCount() > 1) {
+                press.consume();
+            }
+        });
+    }
+
+    /** A menu item whose text is shown literally. */
+    public static MenuItem menuItem(String text, Runnable action) {
+        MenuItem item = new MenuItem(text);
+        item.setMnemonicParsing(false);
+        item.setOnAction(_ -> action.run());
+        return item;
+    }
+
+    /** A region that fills the free width of an {@code HBox}. */
+    public static Region spacer() {
+        Region spacer = new Region();
+        HBox.setHgrow(spacer, Priority.ALWAYS);
+        return spacer;
+    }
+
+    /** Makes the node visible and managed only while the condition holds. */
+    public static <T extends Node> T shownWhen(T node, ObservableValue<Boolean> condition) {
+        node.visibleProperty().bind(condition);
+        node.managedProperty().bind(condition);
+        return node;
+    }
+
+    /**
+     * Adds or removes a style class, but only if that is a change: JavaFX restyles the whole subtree whenever the list
+     * of classes is modified.
+     */
+    public static void style(Node node, String name, boolean isWanted) {
+        boolean has = node.getStyleClass().contains(name);
+        if (isWanted && !has) {
+            node.getStyleClass().add(name);
+        } else if (!isWanted && has) {
+            node.getStyleClass().remove(name);
+        }
+    }
+
+    /**
+     * Adds the parts to a pane, deferring each hidden part until it is first shown. JavaFX styles hidden nodes too, and
+     * most parts of a page are rarely visible.
+     */
+    public static void fill(Pane pane, Node... parts) {
+        List<Node> order = List.of(parts);
+        for (Node part : order) {
+            part.visibleProperty().subscribe(isShown -> {
+                if (isShown && part.getParent() == null) {
+                    long place = order.stream()
+                            .takeWhile(before -> !before.equals(part))
+                            .filter(before -> before.getParent() != null)
+                            .count();
+                    pane.getChildren().add((int) place, part);
+                    part.applyCss();
+                }
+            });
+        }
+    }
+
+    /** Sets whether the node is visible and managed. */
+    public static void show(Node node, boolean isShown) {
+        node.setVisible(isShown);
+        node.setManaged(isShown);
+    }
+
+    /** Whether the node is in a scene, and neither it nor an ancestor, such as the content of a tab, is invisible. */
+    public static ObservableValue<Boolean> onScreen(Node node) {
+        ObservableValue<Boolean> above =
+                node.parentProperty().flatMap(Nodes::onScreen).orElse(true);
+        return node.sceneProperty()
+                .flatMap(_ -> node.visibleProperty())
+                .flatMap(isVisible -> isVisible ? above : null)
+                .orElse(false);
+    }
+}

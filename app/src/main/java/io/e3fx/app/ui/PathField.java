@@ -1,0 +1,73 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.icons.Icon;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.stage.DirectoryChooser;
+import javafx.stage.FileChooser;
+import javafx.stage.Window;
+
+/** A field for the path of a file or folder, which can be typed or picked in a chooser. */
+public final class PathField extends HBox {
+
+    private final TextField typed = new TextField();
+    private final Texts texts;
+
+    public PathField(String id, Texts texts) {
+        this.texts = texts;
+        typed.setId(id);
+        HBox.setHgrow(typed, Priority.ALWAYS);
+        getStyleClass().add("connect-row");
+        getChildren().add(typed);
+    }
+
+    public TextField typed() {
+        return typed;
+    }
+
+    /** Adds a button that opens a system file chooser. */
+    public void addChooser(String name, Runnable choose) {
+        Button button = Nodes.button(Icon.DIRECTORY_OPEN, texts.get(name), choose);
+        button.setMinWidth(Button.USE_PREF_SIZE);
+        getChildren().add(button);
+    }
+
+    public void openFile(Window owner) {
+        take(new FileChooser().showOpenDialog(owner));
+    }
+
+    public void openFolder(Window owner) {
+        take(new DirectoryChooser().showDialog(owner));
+    }
+
+    /** Shows the system's Save dialog, which asks before replacing an existing file. */
+    public Optional<Path> saveFile(Window owner) {
+        FileChooser chooser = new FileChooser();
+        path().map(Path::getFileName).ifPresent(name -> chooser.setInitialFileName(name.toString()));
+        return take(chooser.showSaveDialog(owner));
+    }
+
+    private Optional<Path> take(File selected) {
+        if (selected == null) {
+            return Optional.empty();
+        }
+        typed.setText(selected.getPath());
+        return path();
+    }
+
+    /** The entered path, if it is valid, absolute and not a root. */
+    public Optional<Path> path() {
+        try {
+            Path path = Path.of(typed.getText().strip());
+            return path.isAbsolute() && path.getFileName() != null ? Optional.of(path) : Optional.empty();
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.e3fx.app.ui;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.icons.Icon;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+
+/**
+ * A dialog that sends a request and stays open until the response arrives. Its button is labelled with the action, and
+ * errors are shown inline.
+ */
+public abstract class RequestDialog {
+
+    private final Dialog<ButtonType> dialog;
+    private final Label problem = Nodes.paragraph("", "field-problem");
+    private final VBox content = new VBox();
+    private final Button action;
+    private final Node cancel;
+    private boolean isDestructive;
+
+    /** A dialog whose action is the default button. */
+    protected RequestDialog(Window owner, Icon icon, String title, String action, String cancel) {
+        this(owner, icon, title, new ButtonType(action, ButtonBar.ButtonData.OK_DONE), cancel);
+    }
+
+    /** The event handlers call subclass methods only after the dialog is shown. */
+    @SuppressWarnings("this-escape")
+    protected RequestDialog(Window owner, Icon icon, String title, ButtonType actionType, String cancelText) {
+        ButtonType cancelType = new ButtonType(cancelText, ButtonBar.ButtonData.CANCEL_CLOSE);
+        dialog = Dialogs.create(owner);
+        dialog.setTitle(title);
+
+        dialog.getDialogPane().getStyleClass().add("request-dialog");
+        dialog.getDialogPane().getButtonTypes().setAll(actionType, cancelType);
+        problem.setId("dialog-problem");
+        Nodes.show(problem, false);
+        content.getStyleClass().add("dialog-body");
+        VBox all = new VBox(Dialogs.head(icon, title), content, problem);
+        all.getStyleClass().add("dialog-content");
+        dialog.getDialogPane().setContent(Dialogs.scrolling(all));
+        action = (Button) dialog.getDialogPane().lookupButton(actionType);
+        cancel = dialog.getDialogPane().lookupButton(cancelType);
+        action.setId("dialog-action");
+        cancel.setId("dialog-cancel");
+        action.getStyleClass().add(Styles.ACCENT);
+        // A button with a uniform size would not grow when its text gets longer.
+        ButtonBar.setButtonUniformSize(action, false);
+        dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ENTER && press.isShortcutDown() && !action.isDisabled()) {
+                press.consume();
+                send();
+            }
+        });
+        action.addEventFilter(ActionEvent.ACTION, press -> {
+            press.consume();
+            send();
+        });
+    }
+
+    /** Marks the action as one that destroys data: the dialog never gives it the focus, and Enter does not run it. */
+    protected final void markDestructive() {
+        setDestructive(true);
+    }
+
+    /** Sets whether the action destroys data, for dialogs in which that depends on the input. */
+    protected final void setDestructive(boolean destroys) {
+        isDestructive = destroys;
+        action.setDefaultButton(!destroys);
+        if (destroys && action.isFocused()) {
+            cancel.requestFocus();
+        }
+        Nodes.style(action, Styles.ACCENT, !destroys);
+        Nodes.style(action, Styles.DANGER, destroys);
+    }
+
+    /** Moves the focus to a control, or to Cancel in place of a destructive action. */
+    protected final void focus(Node control) {
+        (isDestructive && control.equals(action) ? cancel : control).requestFocus();
+    }
+
+    protected final VBox content() {
+        return content;
+    }
+
+    protected final Button action() {
+        return action;
+    }
+
+    public final void show() {
+        // JavaFX centres a dialog by its preferred width, which for a paragraph is that of one unwrapped line.
+        DialogPane pane = dialog.getDialogPane();
+        pane.applyCss();
+        if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
+            pane.setPrefWidth(pane.getMaxWidth());
+        }
+        dialog.show();
+        Dialogs.fit(dialog);
+        focus(firstFocus());
+    }
+
+    /** The control that has the initial focus. Cancel is focused instead of a destructive action. */
+    protected Node firstFocus() {
+        return action;
+    }
+
+    /** The Cancel button, which gets the focus when a single key press must not destroy data. */
+    protected final Node cancelButton() {
+        return cancel;
+    }
+
+    /** Runs the action when the dialog closes for any reason. */
+    protected final void onClosed(Runnable action) {
+        dialog.setOnHidden(_ -> action.run());
+    }
+
+    /** Makes the dialog wide enough for lines of code. */
+    protected final void widen() {
+        addStyleClass("wide");
+    }
+
+    protected final void addStyleClass(String name) {
+        dialog.getDialogPane().getStyleClass().add(name);
+    }
+
+    /** Resizes the dialog to its current content. */
+    protected final void fit() {
+        Dialogs.fit(dialog);
+    }
+
+    /** A paragraph that wraps. */
+    public static Label message(String text) {
+        Label label = Nodes.label(text, "dialog-sentence");
+        label.setWrapText(true);
+        label.setMinHeight(Label.USE_PREF_SIZE);
+        return label;
+    }
+
+    /** An input with its name above it. */
+    public static VBox field(String name, Node input) {
+        Label label = Nodes.label(name, "field-name");
+        label.setLabelFor(input);
+        input.setAccessibleText(name);
+        VBox field = new VBox(label, input);
+        field.getStyleClass().add("field");
+        return field;
+    }
+
+    public final void close() {
+        dialog.setResult(ButtonType.CLOSE);
+        dialog.close();
+    }
+
+    /** Shows an error message and re-enables the action button. */
+    protected final void showError(String message) {
+        action.setDisable(false);
+        problem.setText(message);
+        Nodes.show(problem, !message.isEmpty());
+        fit();
+    }
+
+    /** Validates the input and sends the request, then closes the dialog or shows an error. */
+    protected abstract void send();
+}

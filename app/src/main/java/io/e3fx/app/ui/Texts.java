@@ -1,0 +1,74 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.keyspace.task.Messages;
+import java.text.MessageFormat;
+import java.text.NumberFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.MissingResourceException;
+import java.util.ResourceBundle;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The app's UI text in the user's language. Immutable. */
+public final class Texts implements Messages {
+
+    private final ResourceBundle bundle;
+    private final List<String> suffixes;
+
+    public Texts(ResourceBundle bundle) {
+        this(bundle, List.of());
+    }
+
+    private Texts(ResourceBundle bundle, List<String> suffixes) {
+        this.bundle = bundle;
+        this.suffixes = suffixes;
+    }
+
+    /** The product's texts in the language of {@link Locale.Category#DISPLAY}, or else in English. */
+    public static Texts load() {
+        return new Texts(ResourceBundle.getBundle(
+                "io.e3fx.app.messages",
+                Locale.getDefault(Locale.Category.DISPLAY),
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES)));
+    }
+
+    /** Returns texts that look up {@code NAME.VARIANT} first and fall back to these texts. */
+    public Texts variant(String name) {
+        return new Texts(
+                bundle, Stream.concat(Stream.of("." + name), suffixes.stream()).toList());
+    }
+
+    /**
+     * Returns the named text with its placeholders filled in.
+     *
+     * @throws MissingResourceException if there is no such text
+     */
+    @Override
+    public String get(String name, Object... arguments) {
+        String pattern = bundle.getString(suffixes.stream()
+                .map(name::concat)
+                .filter(bundle::containsKey)
+                .findFirst()
+                .orElse(name));
+        return arguments.length == 0
+                ? pattern
+                : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
+    }
+
+    /** Joins the non-empty sentences with the language's sentence separator. */
+    public String join(String... parts) {
+        return join(Stream.of(parts));
+    }
+
+    /** Joins the non-empty sentences with the language's sentence separator. */
+    public String join(Stream<String> parts) {
+        return parts.filter(message -> !message.isEmpty()).collect(Collectors.joining(get("sentences.between")));
+    }
+
+    /** Formats an integer for the system locale, as {@link #get} does: {@code 1,204}. */
+    public static String number(long number) {
+        return NumberFormat.getIntegerInstance(Locale.getDefault(Locale.Category.FORMAT))
+                .format(number);
+    }
+}

@@ -1,0 +1,53 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.Optional;
+import javafx.application.Platform;
+
+/**
+ * Runs an action periodically and lets JavaFX idle in between. An animation would make it render sixty frames per
+ * second, however long the interval. Confined to the FX thread.
+ */
+public final class Ticker {
+
+    private final Scheduler scheduler;
+    private final Duration interval;
+    private final Runnable action;
+    private Optional<Thread> clock = Optional.empty();
+
+    /** Creates a stopped timer; {@link #play()} starts it. */
+    public Ticker(Scheduler scheduler, Duration interval, Runnable action) {
+        this.scheduler = scheduler;
+        this.interval = interval;
+        this.action = action;
+    }
+
+    /** Runs the action after each interval from now on. */
+    public void play() {
+        if (clock.isEmpty()) {
+            clock = Optional.of(scheduler.start("ticking", this::tick));
+        }
+    }
+
+    public void stop() {
+        clock.ifPresent(Thread::interrupt);
+        clock = Optional.empty();
+    }
+
+    private void tick() {
+        Thread own = Thread.currentThread();
+        try {
+            while (true) {
+                scheduler.sleep(interval);
+                Platform.runLater(() -> {
+                    if (clock.filter(own::equals).isPresent()) {
+                        action.run();
+                    }
+                });
+            }
+        } catch (InterruptedException _) {
+            // Interrupted by stop().
+        }
+    }
+}

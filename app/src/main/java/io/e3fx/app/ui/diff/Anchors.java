@@ -1,0 +1,68 @@
+package io.e3fx.app.ui.diff;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the lines on which two long values are aligned: those that occur exactly once in each ("patience diff"). */
+final class Anchors {
+
+    private static final int NONE = -1;
+    private static final int SEVERAL = -2;
+
+    private Anchors() {}
+
+    /** Returns the longest common subsequence of the lines that are unique on both sides, as ascending index pairs. */
+    static List<int[]> between(List<String> before, List<String> after) {
+        Map<String, Integer> oldIndexes = indexes(before);
+        Map<String, Integer> newIndexes = indexes(after);
+        List<int[]> pairs = new ArrayList<>();
+        for (int index = 0; index < before.size(); index++) {
+            String line = before.get(index);
+            int other = newIndexes.getOrDefault(line, NONE);
+            if (other >= 0 && oldIndexes.getOrDefault(line, NONE) == index) {
+                pairs.add(new int[] {index, other});
+            }
+        }
+        return longestIncreasing(pairs);
+    }
+
+    private static Map<String, Integer> indexes(List<String> lines) {
+        Map<String, Integer> indexes = new HashMap<>();
+        for (int index = 0; index < lines.size(); index++) {
+            indexes.merge(lines.get(index), index, (_, _) -> SEVERAL);
+        }
+        return indexes;
+    }
+
+    /** Returns the longest subsequence in which the second indexes also ascend. */
+    private static List<int[]> longestIncreasing(List<int[]> pairs) {
+        int[] ends = new int[pairs.size()];
+        int[] previous = new int[pairs.size()];
+        int length = 0;
+        for (int number = 0; number < pairs.size(); number++) {
+            int low = 0;
+            int high = length;
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (pairs.get(ends[middle])[1] < pairs.get(number)[1]) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            previous[number] = low > 0 ? ends[low - 1] : NONE;
+            ends[low] = number;
+            length = Math.max(length, low + 1);
+        }
+        int[][] longest = new int[length][];
+        int number = length > 0 ? ends[length - 1] : NONE;
+        for (int index = length - 1; index >= 0; index--) {
+            longest[index] = pairs.get(number);
+            number = previous[number];
+        }
+        return Arrays.asList(longest);
+    }
+}

@@ -1,0 +1,194 @@
+package io.e3fx.app.ui.diff;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.ui.text.DisclosureBoxes;
+import io.e3fx.app.ui.text.TextBuffer;
+import io.e3fx.icons.Icon;
+import io.e3fx.client.Bytes;
+import java.util.List;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** A line diff of two values, with buttons for the next and the previous change. */
+public final class ComparisonView extends BorderPane implements AutoCloseable {
+
+    private final ComparisonViewModel model;
+    private final Texts texts;
+    private final Label title = Nodes.label("", "comparison-title");
+    private final Label count = Nodes.label("", "footer-text");
+    private final Button previous;
+    private final Button next;
+    private final DisclosureBoxes boxes;
+    private final HBox bar;
+    private final DifferenceList list;
+    private final EmptyState empty = new EmptyState();
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /** The diff as one searchable text. */
+    private final TextBuffer lines = new TextBuffer();
+
+    private List<Integer> changes = List.of();
+    private boolean isFollowing;
+    private Bytes before = Bytes.EMPTY;
+    private Bytes after = Bytes.EMPTY;
+
+    /**
+     * Creates an empty view.
+     *
+     * @param more extra controls for the end of the toolbar
+     */
+    public ComparisonView(Background background, Texts texts, Node... more) {
+        this.model = new ComparisonViewModel(background);
+        this.texts = texts;
+        getStyleClass().add("comparison");
+        list = new DifferenceList(texts.get("compare.accessible"), texts, DifferenceList.Numbers.SHOWN);
+        list.setId("difference");
+        previous = Nodes.iconButton(Icon.CHEVRON_UP, texts.get("compare.previous"), () -> go(-1), "small");
+        next = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("compare.next"), () -> go(1), "small");
+        previous.setId("previous-change");
+        next.setId("next-change");
+        title.setMinWidth(0);
+        HBox.setHgrow(title, Priority.SOMETIMES);
+        boxes = new DisclosureBoxes(texts, disclosure -> model.compare(before, after, disclosure));
+        bar = new HBox(title, count, Nodes.spacer(), previous, next);
+        bar.getChildren().addAll(more);
+        bar.setAlignment(Pos.CENTER_LEFT);
+        bar.getStyleClass().add("comparison-bar");
+        setTop(bar);
+        setBottom(boxes);
+        setCenter(new StackPane(list, empty));
+        addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+        subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.add(lines.stateProperty().subscribe(this::follow));
+        subscriptions.add(list.getSelectionModel().selectedIndexProperty().subscribe(now -> searchFrom(now.intValue())));
+    }
+
+    /**
+     * Shows the diff of two values, decoded for reading. Secrets are masked again when the values change.
+     *
+     * @param heading the title, which names the two values
+     */
+    public void show(String heading, Bytes oldValue, Bytes newValue) {
+        title.setText(heading);
+        if (!oldValue.equals(before) || !newValue.equals(after)) {
+            before = oldValue;
+            after = newValue;
+            boxes.offerFor(List.of(before, after));
+            boxes.select(new Disclosure(boxes.selected().managedFields(), false));
+        }
+        model.compare(before, after, boxes.selected());
+    }
+
+    /** The displayed lines as one text. Selecting a range in it selects the corresponding row and scrolls to it. */
+    public TextBuffer lines() {
+        return lines;
+    }
+
+    /** Places the find bar above the diff. */
+    public void setFindBar(Node findBar) {
+        setTop(new VBox(bar, findBar));
+    }
+
+    public void focus() {
+        list.requestFocus();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        model.clear();
+    }
+
+    private void show(ComparisonViewModel.State state) {
+        switch (state) {
+            case ComparisonViewModel.State.Working _ -> {
+                changes = List.of();
+                list.getItems().clear();
+                lines.show("");
+                count.setText("");
+                empty.display(Icon.STARTING, texts.get("compare.working"), "");
+                showList(false);
+            }
+            case ComparisonViewModel.State.Ready(Difference difference) -> {
+                changes = difference.changes();
+                list.show(difference);
+                lines.show(list.text());
+                count.setText(texts.get("compare.count", difference.addedCount(), difference.removedCount()));
+                empty.display(Icon.CHECK, texts.get("compare.same.title"), texts.get("compare.same.sentence"));
+                showList(!difference.isNone());
+                if (!changes.isEmpty()) {
+                    list.reveal(changes.getFirst());
+                }
+            }
+        }
+        previous.setDisable(changes.isEmpty());
+        next.setDisable(changes.isEmpty());
+    }
+
+    private void showList(boolean isShown) {
+        Nodes.show(list, isShown);
+        Nodes.show(empty, !isShown);
+    }
+
+    /** Moves to the change after or before the selected line, wrapping around. */
+    private void go(int direction) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        int now = list.getSelectionModel().getSelectedIndex();
+        List<Integer> ahead = changes.stream()
+                .filter(place -> direction > 0 ? place > now : place < now)
+                .toList();
+        if (direction > 0) {
+            list.reveal(ahead.isEmpty() ? changes.getFirst() : ahead.getFirst());
+        } else {
+            list.reveal(ahead.isEmpty() ? changes.getLast() : ahead.getLast());
+        }
+    }
+
+    /** Reveals the row of the current search match. */
+    private void follow(TextBuffer.State found) {
+        if (found.from() < found.to() && !isFollowing) {
+            isFollowing = true;
+            list.reveal((int) found.text()
+                    .substring(0, found.from())
+                    .chars()
+                    .filter(sign -> sign == '\n')
+                    .count());
+            isFollowing = false;
+        }
+    }
+
+    /** Makes the search continue from the selected row. */
+    private void searchFrom(int row) {
+        if (isFollowing || row < 0) {
+            return;
+        }
+        int place = 0;
+        for (int line = 0; line < row; line++) {
+            place = lines.text().indexOf('\n', place) + 1;
+        }
+        lines.select(place, place);
+    }
+
+    private void pressed(KeyEvent press) {
+        if (press.getCode() == KeyCode.F7) {
+            go(press.isShiftDown() ? -1 : 1);
+            press.consume();
+        }
+    }
+}

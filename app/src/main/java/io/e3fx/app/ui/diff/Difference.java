@@ -1,0 +1,153 @@
+package io.e3fx.app.ui.diff;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** A line diff: the added and removed lines, with a few lines of context. Immutable. */
+public record Difference(List<Row> rows, int addedCount, int removedCount) {
+
+    /** Unchanged lines that are shown on each side of a change. */
+    private static final int CONTEXT = 3;
+
+    /** One line of the comparison. */
+    sealed interface Row {
+
+        /**
+         * A line of one value or of both.
+         *
+         * @param oldLine the 1-based line number in the old value
+         * @param newLine the 1-based line number in the new value
+         * @param text the line without its terminator
+         * @param marks the parts of a changed line that differ from its counterpart
+         */
+        record Line(Sign sign, OptionalInt oldLine, OptionalInt newLine, String text, List<Marks.Span> marks)
+                implements Row {
+            public Line {
+                marks = List.copyOf(marks);
+            }
+        }
+
+        /** Unchanged lines that are omitted. */
+        record Gap(int lineCount) implements Row {}
+
+        /** Lines at the end that are not shown. */
+        record Rest(int lineCount) implements Row {}
+
+        /** Indicates that the preceding line has no line terminator on this side only. */
+        record NoNewline(Sign sign) implements Row {}
+    }
+
+    enum Sign {
+        SAME,
+        ADDED,
+        REMOVED
+    }
+
+    public Difference {
+        rows = List.copyOf(rows);
+    }
+
+    /** Truncates the diff to {@code count} rows, followed by a row that counts the rest. */
+    Difference first(int count) {
+        if (rows.size() <= count) {
+            return this;
+        }
+        List<Row> kept = new ArrayList<>(rows.subList(0, count));
+        kept.add(new Row.Rest(rows.size() - count));
+        return new Difference(kept, addedCount, removedCount);
+    }
+
+    /** Returns the index of the first row of each run of added and removed lines. */
+    List<Integer> changes() {
+        List<Integer> places = new ArrayList<>();
+        boolean wasChanged = false;
+        for (int place = 0; place < rows.size(); place++) {
+            boolean isChanged = rows.get(place) instanceof Row.Line line && line.sign() != Sign.SAME;
+            if (isChanged && !wasChanged) {
+                places.add(place);
+            }
+            wasChanged = isChanged || (wasChanged && rows.get(place) instanceof Row.NoNewline);
+        }
+        return places;
+    }
+
+    /** Whether the two values are equal. */
+    public boolean isNone() {
+        return addedCount == 0 && removedCount == 0;
+    }
+
+    public static Difference between(String before, String after) {
+        // Most values have no trailing line break. If both lack one, that is not a difference.
+        boolean isSimilar = !before.endsWith("\n") && !after.endsWith("\n");
+        List<String> old = ValueLines.of(isSimilar ? terminated(before) : before);
+        List<String> now = ValueLines.of(isSimilar ? terminated(after) : after);
+        List<Row> rows = new ArrayList<>();
+        int done = 0;
+        int shift = 0;
+        int added = 0;
+        int removed = 0;
+        for (ValueLines.Hunk hunk : ValueLines.hunks(old, now)) {
+            same(rows, old, done, hunk.from(), shift, done == 0, false);
+            List<Marks> marks = Marks.of(hunk.before(old), hunk.after(now));
+            for (int line = hunk.from(); line < hunk.to(); line++) {
+                int place = line - hunk.from();
+                add(
+                        rows,
+                        Sign.REMOVED,
+                        OptionalInt.of(line + 1),
+                        OptionalInt.empty(),
+                        old.get(line),
+                        place < marks.size() ? marks.get(place).before() : List.of());
+                removed++;
+            }
+            for (int line = hunk.newFrom(); line < hunk.newTo(); line++) {
+                int place = line - hunk.newFrom();
+                add(
+                        rows,
+                        Sign.ADDED,
+                        OptionalInt.empty(),
+                        OptionalInt.of(line + 1),
+                        now.get(line),
+                        place < marks.size() ? marks.get(place).after() : List.of());
+                added++;
+            }
+            done = hunk.to();
+            shift = hunk.newTo() - hunk.to();
+        }
+        same(rows, old, done, old.size(), shift, done == 0, true);
+        return new Difference(rows, added, removed);
+    }
+
+    private static String terminated(String value) {
+        return value.isEmpty() ? value : value + "\n";
+    }
+
+    private static void add(
+            List<Row> rows, Sign sign, OptionalInt oldLine, OptionalInt newLine, String line, List<Marks.Span> marks) {
+        rows.add(new Row.Line(sign, oldLine, newLine, ValueLines.text(line), marks));
+        if (sign != Sign.SAME && !line.endsWith("\n")) {
+            rows.add(new Row.NoNewline(sign));
+        }
+    }
+
+    private static void same(
+            List<Row> rows, List<String> old, int from, int to, int shift, boolean isFirst, boolean isLast) {
+        int head = isFirst ? from : Math.min(to, from + CONTEXT);
+        int end = isLast ? to : Math.max(head, to - CONTEXT);
+        int tail = end - head > 1 ? end : head;
+        for (int line = from; line < to; line++) {
+            if (line < head || line >= tail) {
+                add(
+                        rows,
+                        Sign.SAME,
+                        OptionalInt.of(line + 1),
+                        OptionalInt.of(line + 1 + shift),
+                        old.get(line),
+                        List.of());
+            } else if (line == head) {
+                rows.add(new Row.Gap(tail - head));
+            }
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.e3fx.app.ui.diff;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * A line-based three-way merge. A change made on one side, or identically on both, is applied once; different changes
+ * to the same lines are a conflict. Immutable.
+ *
+ * @param parts the parts of the merged value, in order
+ */
+public record Merge(List<Part> parts) {
+
+    /** A run of lines. */
+    sealed interface Part {
+
+        /** Lines without a conflict: unchanged, changed on one side, or changed identically on both. */
+        record Settled(Origin origin, String text) implements Part {}
+
+        /**
+         * Lines that the two sides changed differently.
+         *
+         * @param base the original lines
+         * @param mine the lines in the draft
+         * @param theirs the lines on the server
+         */
+        record Conflict(String base, String mine, String theirs) implements Part {}
+    }
+
+    /** The side that a part comes from. */
+    enum Origin {
+        BASE,
+        MINE,
+        THEIRS,
+        BOTH
+    }
+
+    /** The side to use for a conflict. */
+    enum Choice {
+        MINE,
+        THEIRS,
+        /** Mine, then theirs. */
+        BOTH
+    }
+
+    public Merge {
+        parts = List.copyOf(parts);
+    }
+
+    static Merge of(String base, String mine, String theirs) {
+        return new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs)).merge();
+    }
+
+    List<Part.Conflict> conflicts() {
+        return parts.stream()
+                .filter(Part.Conflict.class::isInstance)
+                .map(Part.Conflict.class::cast)
+                .toList();
+    }
+
+    /** The merged value with one choice for each conflict, in order. */
+    String result(List<Choice> choices) {
+        StringBuilder result = new StringBuilder();
+        int next = 0;
+        for (Part part : parts) {
+            switch (part) {
+                case Part.Settled settled -> append(result, settled.text());
+                case Part.Conflict conflict -> {
+                    switch (choices.get(next++)) {
+                        case MINE -> append(result, conflict.mine());
+                        case THEIRS -> append(result, conflict.theirs());
+                        case BOTH -> {
+                            append(result, conflict.mine());
+                            append(result, conflict.theirs());
+                        }
+                    }
+                }
+            }
+        }
+        return result.toString();
+    }
+
+    /** Appends the text, first terminating the previous line if necessary. */
+    private static void append(StringBuilder result, String text) {
+        boolean isOpen = !result.isEmpty() && result.charAt(result.length() - 1) != '\n';
+        if (isOpen && !text.isEmpty()) {
+            result.append('\n');
+        }
+        result.append(text);
+    }
+
+    /** The merged value with the same choice for every conflict. */
+    String result(Choice everywhere) {
+        return result(Collections.nCopies(conflicts().size(), everywhere));
+    }
+
+    /** Walks both lists of changes side by side. Confined to its caller. */
+    private static final class Merger {
+        private final List<String> base;
+        private final List<String> mine;
+        private final List<String> theirs;
+        private final List<ValueLines.Hunk> myHunks;
+        private final List<ValueLines.Hunk> theirHunks;
+        private final List<Part> parts = new ArrayList<>();
+        private int myNext;
+        private int theirNext;
+
+        Merger(List<String> base, List<String> mine, List<String> theirs) {
+            this.base = base;
+            this.mine = mine;
+            this.theirs = theirs;
+            this.myHunks = ValueLines.hunks(base, mine);
+            this.theirHunks = ValueLines.hunks(base, theirs);
+        }
+
+        Merge merge() {
+            int done = 0;
+            while (myNext < myHunks.size() || theirNext < theirHunks.size()) {
+                int start = Math.min(start(myHunks, myNext), start(theirHunks, theirNext));
+                settle(Origin.BASE, base.subList(done, start));
+                done = takeRegion(start);
+            }
+            settle(Origin.BASE, base.subList(done, base.size()));
+            return new Merge(parts);
+        }
+
+        private static int start(List<ValueLines.Hunk> hunks, int next) {
+            return next < hunks.size() ? hunks.get(next).from() : Integer.MAX_VALUE;
+        }
+
+        /** Merges the overlapping and adjacent hunks that begin at {@code start}, and returns their end in the base. */
+        private int takeRegion(int start) {
+            int myFirst = myNext;
+            int theirFirst = theirNext;
+            int end = start;
+            boolean isGrowing = true;
+            while (isGrowing) {
+                isGrowing = false;
+                if (start(myHunks, myNext) <= end && touches(start, end, myHunks.get(myNext))) {
+                    end = Math.max(end, myHunks.get(myNext++).to());
+                    isGrowing = true;
+                }
+                if (start(theirHunks, theirNext) <= end && touches(start, end, theirHunks.get(theirNext))) {
+                    end = Math.max(end, theirHunks.get(theirNext++).to());
+                    isGrowing = true;
+                }
+            }
+            List<String> myLines = side(mine, myHunks, myFirst, myNext, start, end);
+            List<String> theirLines = side(theirs, theirHunks, theirFirst, theirNext, start, end);
+            if (myLines.equals(theirLines)) {
+                settle(Origin.BOTH, myLines);
+            } else if (theirFirst == theirNext) {
+                settle(Origin.MINE, myLines);
+            } else if (myFirst == myNext) {
+                settle(Origin.THEIRS, theirLines);
+            } else {
+                parts.add(new Part.Conflict(
+                        ValueLines.join(base.subList(start, end)),
+                        ValueLines.join(myLines),
+                        ValueLines.join(theirLines)));
+            }
+            return end;
+        }
+
+        /** Changes to adjacent lines count as overlapping, as in other merge tools, because they are often related. */
+        private static boolean touches(int start, int end, ValueLines.Hunk hunk) {
+            return hunk.from() <= end && hunk.to() >= start;
+        }
+
+        /** Returns one side's version of a range of the base. */
+        private static List<String> side(
+                List<String> lines, List<ValueLines.Hunk> hunks, int first, int next, int start, int end) {
+            int before = first > 0
+                    ? hunks.get(first - 1).newTo() - hunks.get(first - 1).to()
+                    : 0;
+            int after =
+                    next > 0 ? hunks.get(next - 1).newTo() - hunks.get(next - 1).to() : 0;
+            return lines.subList(start + before, end + after);
+        }
+
+        private void settle(Origin origin, List<String> lines) {
+            if (!lines.isEmpty()) {
+                parts.add(new Part.Settled(origin, ValueLines.join(lines)));
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.e3fx.app.ui.diff;
+
+import io.e3fx.app.ui.diff.MergeText.Resolution;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The saved state of a merge, from which it can be resumed. Immutable.
+ *
+ * @param text the whole value as merged so far
+ * @param places one for each conflict, in order
+ */
+public record MergeProgress(String text, List<ConflictRange> places) {
+
+    /**
+     * The range of a conflict and its resolution.
+     *
+     * @param resolution absent while the conflict is unresolved
+     */
+    public record ConflictRange(int from, int to, Optional<Resolution> resolution) {}
+
+    public MergeProgress {
+        places = List.copyOf(places);
+        int previousEnd = 0;
+        for (ConflictRange place : places) {
+            if (place.from() < previousEnd || place.to() < place.from() || place.to() > text.length()) {
+                throw new IllegalArgumentException("not in the text: " + place);
+            }
+            previousEnd = place.to();
+        }
+    }
+
+    static MergeProgress of(MergeText merge) {
+        return new MergeProgress(
+                merge.text(),
+                merge.places().stream()
+                        .map(place -> new ConflictRange(place.from(), place.to(), place.resolution()))
+                        .toList());
+    }
+
+    /**
+     * Parses the output of {@link #conflicts()}.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static MergeProgress parse(String text, String conflicts) {
+        List<ConflictRange> places = conflicts.isEmpty()
+                ? List.of()
+                : Arrays.stream(conflicts.split(" ", -1))
+                        .map(MergeProgress::place)
+                        .toList();
+        return new MergeProgress(text, places);
+    }
+
+    private static ConflictRange place(String written) {
+        String[] parts = written.split("-", -1);
+        if (parts.length < 2 || parts.length > 3) {
+            throw new IllegalArgumentException("not a conflict: " + written);
+        }
+        return new ConflictRange(
+                Integer.parseInt(parts[0]),
+                Integer.parseInt(parts[1]),
+                parts.length == 2 ? Optional.empty() : Optional.of(Resolution.valueOf(parts[2])));
+    }
+
+    /** Serializes the start, end and resolution of each conflict as one line. */
+    public String conflicts() {
+        return places.stream()
+                .map(place -> place.from()
+                        + "-"
+                        + place.to()
+                        + place.resolution().map(resolution -> "-" + resolution).orElse(""))
+                .collect(Collectors.joining(" "));
+    }
+}

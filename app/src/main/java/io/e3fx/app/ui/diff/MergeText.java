@@ -1,0 +1,201 @@
+package io.e3fx.app.ui.diff;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The working text of a merge and the range of each conflict in it. The user can edit the text freely; choosing a side
+ * replaces only that conflict's range. Immutable.
+ *
+ * @param text the whole value
+ * @param places one for each conflict, in order
+ */
+public record MergeText(String text, List<ConflictRange> places) {
+
+    /**
+     * The character range of a conflict in the text.
+     *
+     * @param resolution absent while the conflict is unresolved
+     */
+    public record ConflictRange(Merge.Part.Conflict conflict, int from, int to, Optional<Resolution> resolution) {
+        private ConflictRange moved(int by) {
+            return new ConflictRange(conflict, from + by, to + by, resolution);
+        }
+
+        /** An edit that spans several conflicts is assigned to the first of them. */
+        private ConflictRange notBefore(int previousEnd) {
+            int start = Math.max(from, previousEnd);
+            return new ConflictRange(conflict, start, Math.max(to, start), resolution);
+        }
+    }
+
+    /** How a conflict was resolved. */
+    public enum Resolution {
+        MINE,
+        THEIRS,
+        /** Mine, then theirs. */
+        BOTH,
+        /** Edited manually. */
+        BY_HAND
+    }
+
+    public MergeText {
+        places = List.copyOf(places);
+    }
+
+    /** Returns the initial text, in which every conflict is unresolved and contains the base's lines. */
+    public static MergeText of(Merge merge) {
+        StringBuilder text = new StringBuilder();
+        List<ConflictRange> places = new ArrayList<>();
+        for (Merge.Part part : merge.parts()) {
+            switch (part) {
+                case Merge.Part.Settled settled -> {
+                    endLine(text, settled.text());
+                    text.append(settled.text());
+                }
+                case Merge.Part.Conflict conflict -> {
+                    endLine(text, conflict.base());
+                    int from = text.length();
+                    text.append(conflict.base());
+                    places.add(new ConflictRange(conflict, from, text.length(), Optional.empty()));
+                }
+            }
+        }
+        return new MergeText(text.toString(), places);
+    }
+
+    /** Terminates the last line if more text follows it. */
+    private static void endLine(StringBuilder text, String next) {
+        if (!next.isEmpty() && !text.isEmpty() && text.charAt(text.length() - 1) != '\n') {
+            text.append('\n');
+        }
+    }
+
+    /** The number of unresolved conflicts. */
+    public int openCount() {
+        return (int) places.stream().filter(place -> place.resolution().isEmpty()).count();
+    }
+
+    /** Returns the next unresolved conflict after the given one, wrapping around. */
+    public OptionalInt nextOpen(int after) {
+        for (int step = 1; step <= places.size(); step++) {
+            int place = Math.floorMod(after + step, places.size());
+            if (places.get(place).resolution().isEmpty()) {
+                return OptionalInt.of(place);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    /** Resolves a conflict. {@code BY_HAND} accepts its current lines. */
+    public MergeText choose(int number, Resolution resolution) {
+        ConflictRange place = places.get(number);
+        String lines = switch (resolution) {
+            case MINE -> place.conflict().mine();
+            case THEIRS -> place.conflict().theirs();
+            case BOTH -> both(place.conflict());
+            case BY_HAND -> text.substring(place.from(), place.to());
+        };
+        String before = text.substring(0, place.from());
+        String after = text.substring(place.to());
+        String fitted = fitted(before, lines, after);
+        List<ConflictRange> next = new ArrayList<>(places);
+        next.set(
+                number, new ConflictRange(place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(resolution)));
+        int shift = fitted.length() - (place.to() - place.from());
+        for (int later = number + 1; later < next.size(); later++) {
+            next.set(later, next.get(later).moved(shift));
+        }
+        return new MergeText(before + fitted + after, next);
+    }
+
+    /** Resolves all remaining conflicts the same way. */
+    public MergeText chooseOpen(Resolution resolution) {
+        MergeText next = this;
+        for (int number = 0; number < places.size(); number++) {
+            if (places.get(number).resolution().isEmpty()) {
+                next = next.choose(number, resolution);
+            }
+        }
+        return next;
+    }
+
+    private static String both(Merge.Part.Conflict conflict) {
+        StringBuilder both = new StringBuilder(conflict.mine());
+        endLine(both, conflict.theirs());
+        return both.append(conflict.theirs()).toString();
+    }
+
+    /** Adds line breaks as needed to separate {@code lines} from the surrounding text. */
+    private static String fitted(String before, String lines, String after) {
+        StringBuilder fitted = new StringBuilder();
+        if (!lines.isEmpty() && !before.isEmpty() && !before.endsWith("\n")) {
+            fitted.append('\n');
+        }
+        fitted.append(lines);
+        if (!lines.isEmpty() && !after.isEmpty() && !lines.endsWith("\n")) {
+            fitted.append('\n');
+        }
+        return fitted.toString();
+    }
+
+    /**
+     * Restores saved progress. Progress from a different merge is treated as typed text, so that none of it is lost.
+     */
+    MergeText resumed(MergeProgress saved) {
+        if (saved.places().size() != places.size()) {
+            return typed(saved.text());
+        }
+        List<ConflictRange> next = new ArrayList<>();
+        for (int number = 0; number < places.size(); number++) {
+            MergeProgress.ConflictRange place = saved.places().get(number);
+            next.add(new ConflictRange(places.get(number).conflict(), place.from(), place.to(), place.resolution()));
+        }
+        return new MergeText(saved.text(), next);
+    }
+
+    /** Applies a manual edit. Conflicts that the edit touches count as resolved by hand; later ones are shifted. */
+    public MergeText typed(String now) {
+        if (now.equals(text)) {
+            return this;
+        }
+        int maxLength = Math.min(text.length(), now.length());
+        int same = 0;
+        while (same < maxLength && text.charAt(same) == now.charAt(same)) {
+            same++;
+        }
+        int sameEnd = 0;
+        while (sameEnd < maxLength - same
+                && text.charAt(text.length() - 1 - sameEnd) == now.charAt(now.length() - 1 - sameEnd)) {
+            sameEnd++;
+        }
+        int end = text.length() - sameEnd;
+        int shift = now.length() - text.length();
+        List<ConflictRange> next = new ArrayList<>();
+        int previousEnd = 0;
+        for (ConflictRange place : places) {
+            ConflictRange moved = afterTyping(place, same, end, shift).notBefore(previousEnd);
+            next.add(moved);
+            previousEnd = moved.to();
+        }
+        return new MergeText(now, next);
+    }
+
+    private static ConflictRange afterTyping(ConflictRange place, int from, int end, int shift) {
+        boolean isBefore = end < place.from() || (end == place.from() && from < end);
+        boolean isAfter = from > place.to() || (from == place.to() && place.to() > place.from());
+        if (isBefore) {
+            return place.moved(shift);
+        }
+        if (isAfter) {
+            return place;
+        }
+        return new ConflictRange(
+                place.conflict(),
+                Math.min(place.from(), from),
+                Math.max(place.to(), end) + shift,
+                Optional.of(Resolution.BY_HAND));
+    }
+}

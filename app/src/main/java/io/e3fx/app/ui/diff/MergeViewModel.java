@@ -1,0 +1,111 @@
+package io.e3fx.app.ui.diff;
+
+import io.e3fx.app.ui.diff.MergeText.Resolution;
+import io.e3fx.app.ui.Background;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
+
+/** A three-way merge that the user resolves conflict by conflict. Confined to the FX thread. */
+public final class MergeViewModel implements AutoCloseable {
+
+    public sealed interface State {
+        /** The changes are being compared. */
+        record Working() implements State {}
+
+        /**
+         * The merge has been computed.
+         *
+         * @param text the result so far
+         * @param current the index of the displayed conflict, or -1 if there is none
+         */
+        record Ready(MergeText text, int current) implements State {
+            /** Whether all conflicts are resolved. */
+            public boolean isResolved() {
+                return text.openCount() == 0;
+            }
+        }
+    }
+
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
+    private final Subscription inFlight;
+    private Optional<MergeText> initial = Optional.empty();
+
+    /** Starts the merge in the background. */
+    public MergeViewModel(String base, String mine, String theirs, Background background) {
+        this(base, mine, theirs, Optional.empty(), background);
+    }
+
+    /**
+     * Starts the merge in the background.
+     *
+     * @param saved saved progress to resume from
+     */
+    public MergeViewModel(
+            String base, String mine, String theirs, Optional<MergeProgress> saved, Background background) {
+        inFlight = background.runInterruptibly(
+                () -> MergeText.of(Merge.of(base, mine, theirs)), merged -> begin(merged, saved));
+    }
+
+    private void begin(MergeText fresh, Optional<MergeProgress> saved) {
+        initial = Optional.of(fresh);
+        MergeText merged = saved.map(fresh::resumed).orElse(fresh);
+        int first = merged.places().isEmpty() ? -1 : 0;
+        state.set(new State.Ready(merged, merged.nextOpen(-1).orElse(first)));
+    }
+
+    /** The progress to save; absent until the user changes something. */
+    public Optional<MergeProgress> progress() {
+        return state.get() instanceof State.Ready ready
+                        && !initial.filter(ready.text()::equals).isPresent()
+                ? Optional.of(MergeProgress.of(ready.text()))
+                : Optional.empty();
+    }
+
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    /** Resolves the current conflict and moves to the next unresolved one. */
+    public void choose(Resolution resolution) {
+        if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
+            MergeText next = ready.text().choose(ready.current(), resolution);
+            state.set(new State.Ready(next, next.nextOpen(ready.current()).orElse(ready.current())));
+        }
+    }
+
+    /** Resolves all remaining conflicts the same way. */
+    public void chooseOpen(Resolution resolution) {
+        change(text -> text.chooseOpen(resolution));
+    }
+
+    /** Replaces the result with manually edited text. */
+    public void type(String text) {
+        change(now -> now.typed(text));
+    }
+
+    /** Moves by {@code distance} conflicts, wrapping around. */
+    public void go(int distance) {
+        if (state.get() instanceof State.Ready ready && ready.current() >= 0) {
+            int count = ready.text().places().size();
+            state.set(new State.Ready(ready.text(), Math.floorMod(ready.current() + distance, count)));
+        }
+    }
+
+    /** Cancels the background computation. */
+    @Override
+    public void close() {
+        inFlight.unsubscribe();
+    }
+
+    private void change(UnaryOperator<MergeText> change) {
+        if (state.get() instanceof State.Ready ready) {
+            MergeText next = change.apply(ready.text());
+            if (!next.equals(ready.text())) {
+                state.set(new State.Ready(next, ready.current()));
+            }
+        }
+    }
+}

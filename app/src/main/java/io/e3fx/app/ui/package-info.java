@@ -1,0 +1,5 @@
+/** Controls, dialogs and texts that all features share, and the hand-over of work to the FX thread. */
+@NullMarked
+package io.e3fx.app.ui;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,52 @@
+package io.e3fx.app.ui.text;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.client.Bytes;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.scene.control.CheckBox;
+import javafx.scene.layout.HBox;
+
+/** The check boxes that show the hidden parts of Kubernetes objects, in a value or a diff. */
+public final class DisclosureBoxes extends HBox {
+
+    private final CheckBox managedFields;
+    private final CheckBox secrets;
+
+    /** Hidden until {@link #offerFor} finds an object. */
+    public DisclosureBoxes(Texts texts, Consumer<Disclosure> onChange) {
+        managedFields = new CheckBox(texts.get("kubernetes.managedFields"));
+        secrets = new CheckBox(texts.get("kubernetes.reveal"));
+        managedFields.getStyleClass().add("show-managed-fields");
+        secrets.getStyleClass().add("reveal-secret");
+        for (CheckBox box : List.of(secrets, managedFields)) {
+            box.setOnAction(_ -> onChange.accept(selected()));
+            getChildren().add(box);
+        }
+        getStyleClass().add("disclosure-boxes");
+        setMinWidth(USE_PREF_SIZE);
+        Nodes.show(this, false);
+    }
+
+    /** Shows the boxes that apply to any of the values. */
+    public void offerFor(List<Bytes> values) {
+        List<KubernetesObject> objects = values.stream()
+                .flatMap(value -> KubernetesObject.of(value).stream())
+                .toList();
+        Nodes.show(this, !objects.isEmpty());
+        Nodes.show(secrets, objects.stream().anyMatch(KubernetesObject::isSecret));
+    }
+
+    public Disclosure selected() {
+        return new Disclosure(managedFields.isSelected(), secrets.isSelected());
+    }
+
+    /** Checks the boxes without reporting a change. */
+    public void select(Disclosure disclosure) {
+        managedFields.setSelected(disclosure.managedFields());
+        secrets.setSelected(disclosure.secrets());
+    }
+}

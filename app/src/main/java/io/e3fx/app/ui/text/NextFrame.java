@@ -1,0 +1,19 @@
+package io.e3fx.app.ui.text;
+
+import javafx.animation.AnimationTimer;
+
+/** Runs an action once, before the next frame. Confined to the FX thread. */
+final class NextFrame extends AnimationTimer {
+
+    private final Runnable action;
+
+    NextFrame(Runnable action) {
+        this.action = action;
+    }
+
+    @Override
+    public void handle(long nowNanos) {
+        stop();
+        action.run();
+    }
+}

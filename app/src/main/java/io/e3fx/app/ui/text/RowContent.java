@@ -1,0 +1,117 @@
+package io.e3fx.app.ui.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The displayed content of a row. Immutable, so a row with equal content needs no update.
+ *
+ * @param number the line number; empty for the continuation of a wrapped line
+ * @param offset the text offset at which the displayed part starts
+ * @param column the column in which the displayed part starts
+ * @param runs the displayed text, split where its style changes
+ */
+record RowContent(String number, int offset, int column, List<Run> runs) {
+
+    /** For longer rows, only the visible part is laid out. */
+    private static final int LONG = 300;
+
+    /** Text with a uniform style. */
+    record Run(String text, Optional<String> styleClass) {}
+
+    /** The text offset after the last run. */
+    int end() {
+        return offset + runs.stream().mapToInt(run -> run.text().length()).sum();
+    }
+
+    /**
+     * Builds the content of a row.
+     *
+     * @param styleClasses the style class for each kind of span
+     * @param firstColumn the first visible column
+     * @param columnCount the number of visible columns
+     */
+    static RowContent of(Rows rows, int row, Spans spans, List<String> styleClasses, int firstColumn, int columnCount) {
+        String text = rows.text();
+        int offset = rows.start(row);
+        int end = rows.end(row);
+        int column = 0;
+        if (end - offset > LONG) {
+            int first = Math.max(0, firstColumn - Columns.TAB) / Columns.TAB * Columns.TAB;
+            int start = Columns.offsetAt(text, offset, end, first);
+            column = Columns.between(text, offset, start);
+            end = Columns.offsetAt(text, offset, end, first + columnCount + 2 * Columns.TAB);
+            offset = start;
+        }
+        String number = rows.beginsLine(row) ? Integer.toString(rows.line(row) + 1) : "";
+        return new RowContent(number, offset, column, runs(text, offset, end, spans, styleClasses));
+    }
+
+    private static List<Run> runs(String text, int from, int to, Spans spans, List<String> styleClasses) {
+        List<Run> runs = new ArrayList<>();
+        int at = from;
+        for (int number = spans.firstEndingAfter(from); number < spans.count(); number++) {
+            if (spans.from(number) >= to) {
+                break;
+            }
+            int start = Math.max(at, spans.from(number));
+            int end = Math.min(to, spans.to(number));
+            addWithSymbols(runs, text, at, start, Optional.empty());
+            addWithSymbols(runs, text, start, end, Optional.of(styleClasses.get(spans.kind(number))));
+            at = end;
+        }
+        addWithSymbols(runs, text, at, to, Optional.empty());
+        return List.copyOf(runs);
+    }
+
+    /** The same row without colours. */
+    RowContent plain() {
+        return new RowContent(number, offset, column, List.of(new Run(text(), Optional.empty())));
+    }
+
+    /** Whether the two rows are equal, ignoring colours. */
+    boolean hasSameText(RowContent other) {
+        return number.equals(other.number)
+                && offset == other.offset
+                && column == other.column
+                && text().equals(other.text());
+    }
+
+    private String text() {
+        StringBuilder text = new StringBuilder();
+        runs.forEach(run -> text.append(run.text()));
+        return text.toString();
+    }
+
+    /** Styles the symbols that replace control characters, to distinguish them from the same symbols in the text. */
+    private static void addWithSymbols(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
+        int start = from;
+        for (int at = from; at < to; at++) {
+            if (VisibleCharacters.needsSymbol(text.charAt(at))) {
+                add(runs, text, start, at, styleClass);
+                int end = at;
+                while (end < to && VisibleCharacters.needsSymbol(text.charAt(end))) {
+                    end++;
+                }
+                add(runs, text, at, end, Optional.of("code-control"));
+                start = end;
+                at = end - 1;
+            }
+        }
+        add(runs, text, start, to, styleClass);
+    }
+
+    private static void add(List<Run> runs, String text, int from, int to, Optional<String> styleClass) {
+        if (from == to) {
+            return;
+        }
+        String shown = VisibleCharacters.shown(text, from, to);
+        if (!runs.isEmpty() && (shown.isBlank() || runs.getLast().styleClass().equals(styleClass))) {
+            Run last = runs.removeLast();
+            runs.add(new Run(last.text() + shown, last.styleClass()));
+        } else {
+            runs.add(new Run(shown, styleClass));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.e3fx.app.ui.text;
+
+import io.e3fx.app.ui.text.RowContent.Run;
+import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.layout.Pane;
+import javafx.scene.shape.LineTo;
+import javafx.scene.shape.MoveTo;
+import javafx.scene.shape.Path;
+import javafx.scene.shape.PathElement;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
+
+/**
+ * One visible row: the line number and the text, with the selection and search matches highlighted. Confined to the FX
+ * thread.
+ */
+final class RowView extends Pane {
+
+    /** Wider than any row, so that the {@code TextFlow} never wraps on its own. */
+    private static final double NEVER_WRAPS = 1_000_000;
+
+    private final Text number = new Text();
+    private final Path found = new Path();
+    private final Path current = new Path();
+    private final Path selection = new Path();
+    private final TextFlow flow = new TextFlow();
+    private Optional<RowContent> content = Optional.empty();
+
+    RowView() {
+        number.getStyleClass().addAll("text", "line-number");
+        found.getStyleClass().add("found");
+        current.getStyleClass().add("found-current");
+        selection.getStyleClass().add("selection");
+        flow.setTabSize(Columns.TAB);
+        for (Path path : List.of(found, current, selection)) {
+            path.setManaged(false);
+        }
+        flow.setManaged(false);
+        number.setManaged(false);
+        setManaged(false);
+        setMouseTransparent(true);
+        getChildren().addAll(found, selection, current, number, flow);
+    }
+
+    /** Returns the number of runs that must be laid out to show this content. */
+    int work(RowContent next) {
+        return content.filter(next::equals).isPresent() ? 0 : next.runs().size();
+    }
+
+    /**
+     * Returns a cheap substitute: the current content if its text is the same, otherwise the new content without
+     * colours.
+     */
+    RowContent fallback(RowContent next) {
+        return content.filter(next::hasSameText).orElseGet(next::plain);
+    }
+
+    /** Shows the content. The text starts at {@code textX}, and the line number ends at {@code numberX}. */
+    void show(RowContent next, FontMetrics metrics, double numberX, double textX) {
+        if (content.filter(next::equals).isEmpty()) {
+            content = Optional.of(next);
+            number.setText(next.number());
+            setRuns(next.runs());
+            // The measurements below need the fonts, which come from the stylesheets.
+            flow.applyCss();
+        }
+        number.relocate(
+                numberX - metrics.charWidth() * next.number().length(),
+                (metrics.rowHeight() - metrics.textHeight()) / 2);
+        double x = textX + next.column() * metrics.charWidth();
+        double y = (metrics.rowHeight() - metrics.textHeight()) / 2;
+        flow.resizeRelocate(Math.floor(x), y, NEVER_WRAPS, metrics.textHeight());
+        for (Path path : List.of(found, current, selection)) {
+            path.setTranslateX(Math.floor(x));
+        }
+    }
+
+    /** Clears the selection and search highlights. */
+    void clearMarks() {
+        for (Path path : List.of(found, current, selection)) {
+            if (!path.getElements().isEmpty()) {
+                path.getElements().clear();
+            }
+        }
+    }
+
+    /** Highlights the selection, extending past the end of the row if the line terminator is selected too. */
+    void select(int from, int to, boolean withEnd, FontMetrics metrics) {
+        mark(selection, from, to, metrics);
+        if (withEnd) {
+            double x = x(offset().orElse(0) + length(), metrics) - flow.getLayoutX();
+            addBox(selection, x, x + metrics.charWidth() * 0.6, metrics);
+        }
+    }
+
+    /** Highlights a search match. */
+    void find(int from, int to, boolean isCurrent, FontMetrics metrics) {
+        mark(isCurrent ? current : found, from, to, metrics);
+    }
+
+    /** Returns the x coordinate of a text offset. */
+    double x(int offset, FontMetrics metrics) {
+        int at = Math.clamp(offset - offset().orElse(offset), 0, length());
+        if (length() == 0) {
+            return flow.getLayoutX();
+        }
+        for (PathElement element : flow.getCaretShape(at, true)) {
+            if (element instanceof MoveTo move) {
+                return flow.getLayoutX() + move.getX();
+            }
+        }
+        return flow.getLayoutX() + at * metrics.charWidth();
+    }
+
+    /** Returns the text offset nearest to an x coordinate. */
+    int offset(double x) {
+        if (length() == 0) {
+            return offset().orElse(0);
+        }
+        Point2D point = new Point2D(Math.max(0, x - flow.getLayoutX()), flow.getHeight() / 2);
+        int inserted = flow.getHitInfo(point).getInsertionIndex();
+        return offset().orElse(0) + Math.clamp(inserted, 0, length());
+    }
+
+    private Optional<Integer> offset() {
+        return content.map(RowContent::offset);
+    }
+
+    private int length() {
+        return content.map(shown -> shown.end() - shown.offset()).orElse(0);
+    }
+
+    private void mark(Path path, int from, int to, FontMetrics metrics) {
+        int start = Math.clamp(from - offset().orElse(0), 0, length());
+        int end = Math.clamp(to - offset().orElse(0), 0, length());
+        if (start < end) {
+            double left = x(offset().orElse(0) + start, metrics) - flow.getLayoutX();
+            double right = x(offset().orElse(0) + end, metrics) - flow.getLayoutX();
+            if (right > left) {
+                addBox(path, left, right, metrics);
+            } else {
+                path.getElements().addAll(flow.getRangeShape(start, end, false));
+            }
+        }
+    }
+
+    private static void addBox(Path path, double left, double right, FontMetrics metrics) {
+        path.getElements()
+                .addAll(
+                        new MoveTo(left, 0),
+                        new LineTo(right, 0),
+                        new LineTo(right, metrics.rowHeight()),
+                        new LineTo(left, metrics.rowHeight()),
+                        new LineTo(left, 0));
+    }
+
+    private void setRuns(List<Run> runs) {
+        List<Node> texts = flow.getChildren();
+        int reused = Math.min(texts.size(), runs.size());
+        for (int index = 0; index < reused; index++) {
+            applyRun((Text) texts.get(index), runs.get(index));
+        }
+        if (texts.size() > reused) {
+            texts.subList(reused, texts.size()).clear();
+        }
+        // Add them in one call, because each change to the children takes linear time.
+        texts.addAll(runs.stream().skip(reused).map(run -> applyRun(new Text(), run)).toList());
+    }
+
+    private static Text applyRun(Text text, Run run) {
+        if (!text.getText().equals(run.text())) {
+            text.setText(run.text());
+        }
+        List<String> classes =
+                run.styleClass().map(name -> List.of("text", name)).orElse(List.of("text"));
+        if (!text.getStyleClass().equals(classes)) {
+            text.getStyleClass().setAll(classes);
+        }
+        return text;
+    }
+}

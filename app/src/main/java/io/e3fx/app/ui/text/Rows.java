@@ -1,0 +1,188 @@
+package io.e3fx.app.ui.text;
+
+import java.util.Arrays;
+
+/**
+ * The row offsets of a text wrapped to a given number of columns. Wrapping does not modify the text. A line ends with
+ * LF or CRLF; a lone CR is an ordinary character. Immutable.
+ */
+final class Rows {
+
+    /** The maximum row width even with wrapping disabled, so that a row can be laid out and scanned in one piece. */
+    static final int MAX_COLUMNS = 2_000;
+
+    private final String text;
+    private final int columns;
+    private final int[] starts;
+    private final int[] lines;
+    private final int count;
+    private final int widest;
+
+    private Rows(String text, int columns, int[] starts, int[] lines, int count, int widest) {
+        this.text = text;
+        this.columns = columns;
+        this.starts = starts;
+        this.lines = lines;
+        this.count = count;
+        this.widest = widest;
+    }
+
+    static Rows of(String text, int columns) {
+        return new Scan(text, Math.clamp(columns, 2, MAX_COLUMNS)).rows();
+    }
+
+    /** Whether these rows were computed for the given text and width. */
+    boolean matches(String otherText, int otherColumns) {
+        return text.equals(otherText) && columns == Math.clamp(otherColumns, 2, MAX_COLUMNS);
+    }
+
+    String text() {
+        return text;
+    }
+
+    /** The number of rows; at least one. */
+    int count() {
+        return count;
+    }
+
+    int lineCount() {
+        return lines[count - 1] + 1;
+    }
+
+    /** The width of the widest row, in columns. */
+    int widest() {
+        return widest;
+    }
+
+    /** The offset of the row's first character. */
+    int start(int row) {
+        return starts[row];
+    }
+
+    /** The offset after the row's last character, excluding the line terminator. */
+    int end(int row) {
+        if (row + 1 == count) {
+            return text.length();
+        }
+        int next = starts[row + 1];
+        if (lines[row + 1] == lines[row]) {
+            return next;
+        }
+        boolean isPair = next - 2 >= starts[row] && text.charAt(next - 2) == '\r';
+        return next - (isPair ? 2 : 1);
+    }
+
+    /** The 0-based line that the row belongs to. */
+    int line(int row) {
+        return lines[row];
+    }
+
+    /** Whether this is the first row of its line. */
+    boolean beginsLine(int row) {
+        return row == 0 || lines[row - 1] != lines[row];
+    }
+
+    /** Whether the row's line continues in the next row. */
+    boolean continues(int row) {
+        return row + 1 < count && lines[row + 1] == lines[row];
+    }
+
+    /** Returns the row that contains the offset. An offset at a wrap point belongs to the later row. */
+    int rowAt(int offset) {
+        int found = Arrays.binarySearch(starts, 0, count, offset);
+        return found >= 0 ? found : -found - 2;
+    }
+
+    /** Returns the first row of the line, or of the last line if the text is shorter. */
+    int rowOfLine(int line) {
+        int low = 0;
+        int high = count - 1;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (lines[middle] < line) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        while (low > 0 && !beginsLine(low)) {
+            low--;
+        }
+        return low;
+    }
+
+    /** A single pass over the text. */
+    private static final class Scan {
+        private final String text;
+        private final int columns;
+        private int[] starts;
+        private int[] lines;
+        private int count;
+        private int widest;
+
+        Scan(String text, int columns) {
+            this.text = text;
+            this.columns = columns;
+            int guess = 16 + text.length() / 32;
+            starts = new int[guess];
+            lines = new int[guess];
+        }
+
+        Rows rows() {
+            int line = 0;
+            int from = 0;
+            for (int feed = text.indexOf('\n'); feed >= 0; feed = text.indexOf('\n', from)) {
+                add(from, line);
+                pieces(from, feed, line);
+                from = feed + 1;
+                line++;
+            }
+            add(from, line);
+            pieces(from, text.length(), line);
+            return new Rows(text, columns, starts, lines, count, widest);
+        }
+
+        /** Wraps a line at the last column, or after nearby whitespace. */
+        private void pieces(int from, int to, int line) {
+            int column = 0;
+            int blank = -1;
+            int blankColumn = 0;
+            int at = from;
+            while (at < to) {
+                int codePoint = text.codePointAt(at);
+                int width = Columns.of(codePoint, column);
+                if (column + width > columns && !isEndOfPair(at, to)) {
+                    widest = Math.max(widest, column);
+                    boolean isNear = blank > 0 && blankColumn > columns / 2;
+                    at = isNear ? blank : at;
+                    add(at, line);
+                    column = 0;
+                    blank = -1;
+                    continue;
+                }
+                column += width;
+                at += Character.charCount(codePoint);
+                if (codePoint == ' ' || codePoint == '\t') {
+                    blank = at;
+                    blankColumn = column;
+                }
+            }
+            widest = Math.max(widest, column);
+        }
+
+        /** Whether this is the CR of a CRLF, which has no width. */
+        private boolean isEndOfPair(int at, int to) {
+            return at + 1 == to && to < text.length() && text.charAt(at) == '\r';
+        }
+
+        private void add(int start, int line) {
+            if (count == starts.length) {
+                starts = Arrays.copyOf(starts, count * 2);
+                lines = Arrays.copyOf(lines, count * 2);
+            }
+            starts[count] = start;
+            lines[count] = line;
+            count++;
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.e3fx.app.ui.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
+
+/**
+ * An editable text with its selection and undo history. Nothing is normalized: an edit changes only its own range.
+ * Confined to the FX thread.
+ */
+public final class TextBuffer {
+
+    /**
+     * The text and its selection. Immutable.
+     *
+     * @param anchor the offset at which the selection was started
+     * @param caret the cursor's offset, which is the other end of the selection
+     */
+    public record State(String text, int anchor, int caret) {
+
+        /** Rejects offsets outside the text. */
+        public State {
+            if (Math.min(anchor, caret) < 0 || Math.max(anchor, caret) > text.length()) {
+                throw new IllegalArgumentException("%d, %d of %d".formatted(anchor, caret, text.length()));
+            }
+        }
+
+        /** The start of the selection, inclusive. */
+        public int from() {
+            return Math.min(anchor, caret);
+        }
+
+        /** The end of the selection, exclusive. */
+        public int to() {
+            return Math.max(anchor, caret);
+        }
+
+        public String selectedText() {
+            return text.substring(from(), to());
+        }
+    }
+
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State("", 0, 0));
+    private final List<Consumer<Edit>> listeners = new ArrayList<>();
+    private final UndoHistory history = new UndoHistory();
+
+    /** The text and the cursor. */
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    public String text() {
+        return state.get().text();
+    }
+
+    /** Calls the listener for each edit, before the state is updated. Loading another text is not an edit. */
+    public Subscription onEdit(Consumer<Edit> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /** Loads another text, moves the cursor to its start and clears the undo history. */
+    public void show(String text) {
+        history.clear();
+        state.set(new State(text, 0, 0));
+    }
+
+    /** Selects the range between the two offsets, with the cursor at {@code caret}. */
+    public void select(int anchor, int caret) {
+        history.closeChange();
+        int length = text().length();
+        state.set(new State(text(), Math.clamp(anchor, 0, length), Math.clamp(caret, 0, length)));
+    }
+
+    /** Replaces a range as one undoable edit. */
+    public void replace(int from, int to, String by) {
+        replace(from, to, by, UndoHistory.Kind.OTHER);
+    }
+
+    /** Replaces the text as one undoable edit, leaving the common prefix and suffix untouched. */
+    public void change(String text) {
+        Edit edit = Edit.between(text(), text);
+        if (edit.size() > 0) {
+            replace(edit.at(), edit.at() + edit.removed().length(), edit.inserted(), UndoHistory.Kind.OTHER);
+        }
+    }
+
+    /** Replaces the selection with typed text. */
+    void type(String typed) {
+        State now = state.get();
+        replace(now.from(), now.to(), typed, UndoHistory.Kind.TYPED);
+    }
+
+    /** Deletes the selection or, if there is none, the text between the cursor and the offset. */
+    void delete(int offset) {
+        State now = state.get();
+        if (now.from() < now.to()) {
+            replace(now.from(), now.to(), "", UndoHistory.Kind.OTHER);
+        } else if (offset != now.caret()) {
+            replace(
+                    Math.min(offset, now.caret()),
+                    Math.max(offset, now.caret()),
+                    "",
+                    offset < now.caret() ? UndoHistory.Kind.BACKWARD : UndoHistory.Kind.FORWARD);
+        }
+    }
+
+    public void undo() {
+        apply(history.undo());
+    }
+
+    public void redo() {
+        apply(history.redo());
+    }
+
+    /** Returns the terminator for new lines, inferred from the first line. */
+    String lineEnd() {
+        int feed = text().indexOf('\n');
+        return feed > 0 && text().charAt(feed - 1) == '\r' ? "\r\n" : "\n";
+    }
+
+    private void replace(int from, int to, String by, UndoHistory.Kind kind) {
+        Edit edit = new Edit(from, text().substring(from, to), by);
+        if (edit.size() > 0) {
+            history.add(edit, kind);
+            apply(edit);
+        }
+    }
+
+    private void apply(Optional<Edit> edit) {
+        edit.ifPresent(this::apply);
+    }
+
+    private void apply(Edit edit) {
+        String text = edit.applyTo(text());
+        int caret = edit.at() + edit.inserted().length();
+        List.copyOf(listeners).forEach(listener -> listener.accept(edit));
+        state.set(new State(text, caret, caret));
+    }
+}

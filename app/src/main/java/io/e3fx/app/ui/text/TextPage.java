@@ -1,0 +1,189 @@
+package io.e3fx.app.ui.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
+import javafx.scene.layout.Pane;
+import javafx.scene.shape.Rectangle;
+
+/** Renders the visible rows of a text with syntax colours, highlights and the cursor. Confined to the FX thread. */
+final class TextPage extends Pane {
+
+    /** The padding on each side of the line numbers. */
+    static final double PAD = 6;
+
+    private static final double CARET_WIDTH = 1.6;
+
+    /** The most runs to lay out per frame. Further rows are shown without colours until a later frame. */
+    private static final int MAX_RUNS_PER_FRAME = 250;
+
+    /**
+     * The visible part of the text and its geometry.
+     *
+     * @param gutterWidth the width of the line number column
+     * @param scrolled the horizontal scroll offset in pixels
+     * @param textWidth the width available for the text
+     */
+    record Viewport(
+            Rows rows, Scroll scroll, FontMetrics metrics, double gutterWidth, double scrolled, double textWidth) {}
+
+    /** The x coordinate at which the text starts. */
+    static double textX(double gutterWidth) {
+        return gutterWidth + 1.5 * PAD;
+    }
+
+    /** Whether the view has the focus and, if so, whether it is editable. */
+    enum Focus {
+        AWAY,
+        READING,
+        TYPING
+    }
+
+    private final List<String> styleClasses;
+    private final Rectangle clip = new Rectangle();
+    private final Rectangle caretLine = new Rectangle();
+    private final Rectangle caret = new Rectangle();
+    private final List<RowView> pool = new ArrayList<>();
+    private final CursorBlink blink = new CursorBlink(caret);
+    private final NextFrame colouring;
+    private Spans colours = Spans.none();
+    private Spans found = Spans.none();
+    private int currentFound = -1;
+
+    /**
+     * Creates an empty page.
+     *
+     * @param styleClasses the style class for each kind of span
+     * @param again requests another rendering pass, to finish deferred colouring
+     */
+    TextPage(List<String> styleClasses, Runnable again) {
+        this.styleClasses = List.copyOf(styleClasses);
+        colouring = new NextFrame(again);
+        caretLine.getStyleClass().add("caret-line");
+        caret.getStyleClass().add("text-caret");
+        for (Rectangle part : List.of(caretLine, caret)) {
+            part.setManaged(false);
+        }
+        setManaged(false);
+        setClip(clip);
+        setMouseTransparent(true);
+        getChildren().addAll(caretLine, caret);
+    }
+
+    void colour(Spans parts) {
+        colours = parts;
+    }
+
+    void find(Spans parts, int current) {
+        found = parts;
+        currentFound = current;
+    }
+
+    /** Shifts the colours and highlights for an edit. */
+    void follow(Edit edit) {
+        colours = colours.after(edit);
+        found = found.after(edit);
+        currentFound = -1;
+    }
+
+    /** Sets the size of the visible area. */
+    void clip(double width, double height) {
+        clip.setWidth(width);
+        clip.setHeight(height);
+    }
+
+    void stop() {
+        blink.stop();
+        colouring.stop();
+    }
+
+    /** Returns the view of a row, which must be visible. */
+    RowView row(int row) {
+        return pool.get(row % pool.size());
+    }
+
+    /** The screen position of the bottom of the cursor. */
+    Point2D caretOnScreen() {
+        Bounds bounds = caret.localToScreen(caret.getBoundsInLocal());
+        return bounds == null ? Point2D.ZERO : new Point2D(bounds.getMinX(), bounds.getMaxY());
+    }
+
+    /** Renders the visible rows. */
+    void show(Viewport viewport, TextBuffer.State state, Focus focus) {
+        FontMetrics metrics = viewport.metrics();
+        fill(Math.min(viewport.scroll().page() + 3, viewport.rows().count()));
+        pool.forEach(view -> view.setVisible(false));
+        int firstColumn = (int) (viewport.scrolled() / metrics.charWidth());
+        int columnCount = (int) (viewport.textWidth() / metrics.charWidth()) + 2;
+        double numbersEnd = viewport.gutterWidth() - PAD;
+        double textX = textX(viewport.gutterWidth()) - viewport.scrolled();
+        int work = 0;
+        for (int row = viewport.scroll().firstRow(); row <= viewport.scroll().lastRow(); row++) {
+            RowView view = row(row);
+            RowContent content = RowContent.of(viewport.rows(), row, colours, styleClasses, firstColumn, columnCount);
+            view.setVisible(true);
+            view.resizeRelocate(0, viewport.scroll().y(row), getWidth(), metrics.rowHeight());
+            int more = view.work(content);
+            boolean isTooMuch = work > 0 && work + more > MAX_RUNS_PER_FRAME;
+            work += isTooMuch ? 0 : more;
+            view.show(isTooMuch ? view.fallback(content) : content, metrics, numbersEnd, textX);
+            if (isTooMuch) {
+                colouring.start();
+            }
+            view.clearMarks();
+            markFound(view, viewport, row);
+            markSelection(view, viewport, row, state);
+        }
+        placeCaret(viewport, state, focus);
+    }
+
+    /** Grows the pool of row views to at least this size. */
+    private void fill(int needed) {
+        while (pool.size() < needed) {
+            RowView view = new RowView();
+            pool.add(view);
+            getChildren().add(pool.size(), view);
+        }
+    }
+
+    private void markFound(RowView view, Viewport viewport, int row) {
+        int end = viewport.rows().end(row);
+        for (int number = found.firstEndingAfter(viewport.rows().start(row));
+                number < found.count() && found.from(number) < end;
+                number++) {
+            view.find(found.from(number), found.to(number), number == currentFound, viewport.metrics());
+        }
+    }
+
+    private static void markSelection(RowView view, Viewport viewport, int row, TextBuffer.State state) {
+        Rows rows = viewport.rows();
+        int start = rows.start(row);
+        int end = rows.end(row);
+        boolean withEnd = !rows.continues(row) && state.from() <= end && state.to() > end;
+        if (state.from() < state.to() && state.from() <= end && state.to() > start) {
+            view.select(state.from(), state.to(), withEnd, viewport.metrics());
+        }
+    }
+
+    private void placeCaret(Viewport viewport, TextBuffer.State state, Focus focus) {
+        Scroll scroll = viewport.scroll();
+        FontMetrics metrics = viewport.metrics();
+        int row = viewport.rows().rowAt(state.caret());
+        boolean isSeen = row >= scroll.firstRow() && row <= scroll.lastRow();
+        boolean isShown = isSeen && focus != Focus.AWAY;
+        caretLine.setVisible(isShown && state.from() == state.to());
+        blink.show(isShown, focus == Focus.TYPING);
+        if (isSeen) {
+            double y = scroll.y(row);
+            caret.setX(Math.max(0, row(row).x(state.caret(), metrics) - CARET_WIDTH / 2));
+            caret.setY(y + 1);
+            caret.setWidth(CARET_WIDTH);
+            caret.setHeight(metrics.rowHeight() - 2);
+            caretLine.setX(viewport.gutterWidth());
+            caretLine.setY(y);
+            caretLine.setWidth(Math.max(0, getWidth() - viewport.gutterWidth()));
+            caretLine.setHeight(metrics.rowHeight());
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.e3fx.app.ui.text;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * A literal or regular expression search pattern. Because of catastrophic backtracking, matching on each text is
+ * aborted at a deadline or when the thread is interrupted. Immutable.
+ */
+public final class TimedPattern {
+
+    /** As long as a user will wait. Well-behaved expressions take milliseconds per megabyte. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** Whether matching is case-sensitive. */
+    public enum Case {
+        EXACT,
+        IGNORED
+    }
+
+    /** Whether the query is literal text or a regular expression. */
+    public enum Kind {
+        WORDS,
+        EXPRESSION
+    }
+
+    private final Pattern pattern;
+
+    private TimedPattern(Pattern pattern) {
+        this.pattern = pattern;
+    }
+
+    /**
+     * Compiles the query. In a regular expression, {@code ^} and {@code $} match at line boundaries.
+     *
+     * @throws PatternSyntaxException if the regular expression is invalid
+     */
+    public static TimedPattern of(String query, Case caseRule, Kind kind) {
+        int flags = Pattern.MULTILINE
+                | (kind == Kind.WORDS ? Pattern.LITERAL : 0)
+                | (caseRule == Case.IGNORED ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
+        return new TimedPattern(Pattern.compile(query, flags));
+    }
+
+    /** Applies the function to a matcher for the text; absent if matching was aborted. */
+    public <T> Optional<T> on(String text, Function<? super Matcher, T> work) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        try {
+            return Optional.of(work.apply(pattern.matcher(new DeadlineText(text, end))));
+        } catch (TooLongException | StackOverflowError _) {
+            return Optional.empty();
+        }
+    }
+
+    private static final class TooLongException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** A character sequence that periodically checks the deadline as it is read. */
+    private static final class DeadlineText implements CharSequence {
+        private static final int READS_PER_CHECK = 4_096;
+
+        private final String text;
+        private final long endNanos;
+        private int reads;
+
+        DeadlineText(String text, long endNanos) {
+            this.text = text;
+            this.endNanos = endNanos;
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (++reads % READS_PER_CHECK == 0
+                    && (System.nanoTime() > endNanos || Thread.currentThread().isInterrupted())) {
+                throw new TooLongException();
+            }
+            return text.charAt(index);
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.substring(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.e3fx.app.ui.text;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/** The undo and redo stacks. Consecutive keystrokes of the same kind are coalesced into one change. */
+final class UndoHistory {
+
+    /** More changes than a user would undo one by one. */
+    static final int MAX_CHANGES = 10_000;
+
+    /** Enough to reformat a value of the maximum size a few times. Older changes are dropped. */
+    static final long MAX_CHARACTERS = 32_000_000;
+
+    /** How a change was made. Only changes of the same kind are coalesced. */
+    enum Kind {
+        TYPED,
+        BACKWARD,
+        FORWARD,
+        OTHER
+    }
+
+    private record Change(Edit edit, Kind kind) {}
+
+    private final Deque<Change> done = new ArrayDeque<>();
+    private final Deque<Change> undone = new ArrayDeque<>();
+    private long characters;
+    private boolean isClosed;
+
+    void clear() {
+        done.clear();
+        undone.clear();
+        characters = 0;
+    }
+
+    /** Prevents the next edit from being coalesced with the last one, for example after the cursor has moved. */
+    void closeChange() {
+        isClosed = true;
+    }
+
+    void add(Edit edit, Kind kind) {
+        undone.forEach(change -> characters -= change.edit().size());
+        undone.clear();
+        Optional<Edit> joined = isClosed || done.isEmpty() || done.getLast().kind() != kind
+                ? Optional.empty()
+                : joined(done.getLast().edit(), edit, kind);
+        joined.ifPresent(_ -> characters -= done.removeLast().edit().size());
+        Edit whole = joined.orElse(edit);
+        done.addLast(new Change(whole, kind));
+        characters += whole.size();
+        isClosed = false;
+        while (done.size() > MAX_CHANGES || (characters > MAX_CHARACTERS && done.size() > 1)) {
+            characters -= done.removeFirst().edit().size();
+        }
+    }
+
+    /** Returns the edit that undoes the last change. */
+    Optional<Edit> undo() {
+        isClosed = true;
+        if (done.isEmpty()) {
+            return Optional.empty();
+        }
+        Change last = done.removeLast();
+        undone.addLast(last);
+        return Optional.of(last.edit().inverse());
+    }
+
+    /** Returns the edit that redoes the last undone change. */
+    Optional<Edit> redo() {
+        isClosed = true;
+        if (undone.isEmpty()) {
+            return Optional.empty();
+        }
+        Change last = undone.removeLast();
+        done.addLast(last);
+        return Optional.of(last.edit());
+    }
+
+    private static Optional<Edit> joined(Edit before, Edit now, Kind kind) {
+        return switch (kind) {
+            case TYPED ->
+                now.removed().isEmpty()
+                                && now.at() == before.at() + before.inserted().length()
+                                && now.inserted().indexOf('\n') < 0
+                        ? Optional.of(new Edit(before.at(), before.removed(), before.inserted() + now.inserted()))
+                        : Optional.empty();
+            case BACKWARD ->
+                now.at() + now.removed().length() == before.at()
+                        ? Optional.of(new Edit(now.at(), now.removed() + before.removed(), ""))
+                        : Optional.empty();
+            case FORWARD ->
+                now.at() == before.at()
+                        ? Optional.of(new Edit(now.at(), before.removed() + now.removed(), ""))
+                        : Optional.empty();
+            case OTHER -> Optional.empty();
+        };
+    }
+}

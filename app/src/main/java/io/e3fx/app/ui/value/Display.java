@@ -1,0 +1,58 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.ByteEncoding;
+import java.util.Optional;
+
+/** How a value is shown. */
+enum Display {
+    /** As stored. */
+    AS_IS,
+    /** Pretty-printed. */
+    LAID_OUT,
+    /** Without optional whitespace. */
+    MINIFIED,
+    /** Decoded from base64, as text. */
+    DECODED,
+    /** Decoded from base64, as a hex dump. */
+    DECODED_BYTES,
+    /** The raw bytes as a hex dump. */
+    BYTES,
+    /** The raw bytes as editable hex digits. */
+    HEX,
+    /** The raw bytes as editable base64. */
+    BASE64,
+    /** Decompressed with gzip. */
+    UNPACKED,
+    /** A Kubernetes object as YAML. */
+    OBJECT,
+    /** A protobuf message by field numbers. */
+    PROTOBUF;
+
+    /** The encoding in which this mode edits raw bytes, if it does. */
+    Optional<ByteEncoding> encoding() {
+        return switch (this) {
+            case HEX -> Optional.of(ByteEncoding.HEX);
+            case BASE64 -> Optional.of(ByteEncoding.BASE64);
+            case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
+                Optional.empty();
+        };
+    }
+
+    /** Whether the value can be edited in this mode. */
+    boolean isEditable() {
+        return this == AS_IS || encoding().isPresent();
+    }
+
+    /** The default mode for a kind of value. */
+    static Display of(ByteKind kind, boolean isEditable) {
+        return switch (kind) {
+            case TEXT -> AS_IS;
+            case GZIP -> isEditable ? HEX : UNPACKED;
+            case KUBERNETES -> isEditable ? HEX : OBJECT;
+            case KUBERNETES_JSON -> isEditable ? AS_IS : OBJECT;
+            case PROTOBUF -> isEditable ? HEX : PROTOBUF;
+            case ENCRYPTED, OTHER -> isEditable ? HEX : BYTES;
+        };
+    }
+}

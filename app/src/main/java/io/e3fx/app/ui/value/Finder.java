@@ -1,0 +1,85 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.text.Spans;
+import io.e3fx.app.ui.text.TextBuffer;
+import java.util.function.ObjIntConsumer;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+/** Find and replace for one text, including the find bar. Confined to the FX thread. */
+public final class Finder implements AutoCloseable {
+
+    private final FindViewModel model;
+    private final FindBar bar;
+    private final Subscriptions subscriptions = new Subscriptions();
+    private boolean isEditable;
+
+    /**
+     * Creates a finder with its bar hidden.
+     *
+     * @param buffer the text, in which the current match is selected
+     * @param mark receives the matches and the index of the current one, or -1 for none
+     * @param back returns the focus to the text
+     */
+    public Finder(ValueContext context, TextBuffer buffer, ObjIntConsumer<Spans> mark, Runnable back) {
+        model = new FindViewModel(context, buffer);
+        bar = new FindBar(model, context.texts(), back);
+        subscriptions.add(bar::close);
+        subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.matches(), now.current())));
+    }
+
+    /** The bar to place above the text. It manages its own visibility. */
+    public Node bar() {
+        return bar;
+    }
+
+    /** Enables or disables replacing. */
+    public void setEditable(boolean isEditable) {
+        this.isEditable = isEditable;
+        bar.setEditable(isEditable);
+    }
+
+    /** Opens the find bar. */
+    public void find() {
+        bar.prompt(false);
+    }
+
+    /** Opens the find bar, with the replacement row if the text is editable. */
+    public void replace() {
+        bar.prompt(isEditable);
+    }
+
+    /** Moves to the next match, or opens the find bar if the query is empty. */
+    public void next() {
+        if (model.queryProperty().get().isEmpty()) {
+            find();
+        } else {
+            model.next();
+        }
+    }
+
+    /** Moves to the previous match, or opens the find bar if the query is empty. */
+    public void previous() {
+        if (model.queryProperty().get().isEmpty()) {
+            find();
+        } else {
+            model.previous();
+        }
+    }
+
+    /** Lets Escape close the find bar while the text has the focus. */
+    public void escape(KeyEvent press) {
+        if (press.getCode() == KeyCode.ESCAPE && bar.isVisible()) {
+            bar.dismiss();
+            press.consume();
+        }
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        model.close();
+    }
+}

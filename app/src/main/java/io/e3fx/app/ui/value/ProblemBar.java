@@ -1,0 +1,157 @@
+package io.e3fx.app.ui.value;
+
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.format.kubernetes.EncryptedValue;
+import io.e3fx.app.ui.text.DisclosureBoxes;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.client.Bytes;
+import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+
+/** The bar below a value, which shows a syntax error or describes the display mode. Hidden if there is no message. */
+final class ProblemBar extends HBox implements AutoCloseable {
+
+    private static final List<String> TONES = List.of("info", "warning", "danger");
+    private final ValueViewModel model;
+    private final Texts texts;
+    private final DisclosureBoxes boxes;
+    private final StackPane picture = new StackPane();
+    private final Label message = Nodes.label("", "problem-sentence");
+    private final Button jump = new Button();
+    private final Button back = new Button();
+    private final Subscriptions subscriptions = new Subscriptions();
+    private Optional<FormatCheck.Invalid> place = Optional.empty();
+    private Optional<Icon> shownIcon = Optional.empty();
+
+    /** Moves the cursor to a position in the value. */
+    interface Jump {
+        void to(int line, int column);
+    }
+
+    ProblemBar(ValueViewModel model, Texts texts, Jump jumping) {
+        this.model = model;
+        this.texts = texts;
+        boxes = new DisclosureBoxes(texts, model::disclose);
+        getStyleClass().add("problem-bar");
+        setAlignment(Pos.CENTER_LEFT);
+        message.setMinWidth(0);
+        message.setWrapText(true);
+        Tooltip whole = new Tooltip();
+        whole.textProperty().bind(message.textProperty());
+        message.setTooltip(whole);
+        jump.setId("value-problem");
+        jump.setText(texts.get("value.jump"));
+        back.setId("value-as-is");
+        back.setText(texts.get("value.back"));
+        for (Button button : new Button[] {jump, back}) {
+            button.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Styles.ACCENT);
+            button.setMinWidth(USE_PREF_SIZE);
+        }
+        jump.setOnAction(_ -> {
+            model.showAs(Display.AS_IS);
+            place.ifPresent(error -> jumping.to(error.line(), error.column()));
+        });
+        back.setOnAction(_ -> model.showAs(Display.AS_IS));
+        getChildren().addAll(picture, message, Nodes.spacer(), boxes, jump, back);
+        subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.add(model.valueProperty()
+                .subscribe((_, _) -> show(model.stateProperty().get())));
+        subscriptions.add(model.disclosureProperty().subscribe(boxes::select));
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+    }
+
+    private void show(ValueState now) {
+        place = Optional.empty();
+        Bytes value = model.valueProperty().get();
+        Optional<EncryptedValue> encrypted = EncryptedValue.of(value);
+        boxes.offerFor(now.display() == Display.OBJECT ? List.of(value) : List.of());
+        if (now.failure().isPresent()) {
+            showFailure(now, now.failure().get());
+        } else if (encrypted.isPresent()) {
+            showMessage(
+                    Icon.INFO,
+                    "info",
+                    texts.get(
+                            "kubernetes.encrypted",
+                            encrypted.get().provider(),
+                            encrypted.get().keyName()));
+        } else if (now.display() != Display.AS_IS) {
+            showMessage(Icon.INFO, "info", texts.get("display.remark." + now.display()));
+        } else {
+            checked(now, now.check());
+        }
+        Nodes.show(jump, place.isPresent());
+        Nodes.show(back, now.display() != Display.AS_IS && now.facts().bytes() == ByteKind.TEXT);
+    }
+
+    private void checked(ValueState now, Optional<FormatCheck> check) {
+        switch (check.orElse(null)) {
+            case FormatCheck.Invalid invalid -> invalid(now, invalid);
+            case FormatCheck.Unchecked(FormatCheck.Reason reason)
+            when reason == FormatCheck.Reason.TOO_LARGE || reason == FormatCheck.Reason.TOO_DEEP ->
+                showMessage(Icon.INFO, "info", texts.get("value.unchecked." + reason, formatName(now)));
+            case FormatCheck.Unchecked _, FormatCheck.Valid _ -> Nodes.show(this, false);
+            case null -> Nodes.show(this, false);
+        }
+    }
+
+    private void showFailure(ValueState now, ConversionFailure failure) {
+        switch (failure) {
+            case ConversionFailure.Broken broken -> invalid(now, broken.error());
+            case ConversionFailure.Impossible impossible ->
+                showMessage(Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
+            case ConversionFailure.InvalidText invalidText ->
+                showMessage(
+                        Icon.WARNING,
+                        "warning",
+                        texts.get("value.refused.charset", invalidText.charset().name()));
+            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.damaged"));
+            case ConversionFailure.InvalidInput _ ->
+                showMessage(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
+            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.base64"));
+        }
+    }
+
+    private void invalid(ValueState now, FormatCheck.Invalid error) {
+        place = Optional.of(error);
+        showMessage(
+                Icon.ERROR,
+                "danger",
+                texts.get(
+                        "value.invalid",
+                        formatName(now),
+                        String.valueOf(error.line()),
+                        String.valueOf(error.column()),
+                        error.message()));
+    }
+
+    private String formatName(ValueState now) {
+        return texts.get("format." + now.format());
+    }
+
+    private void showMessage(Icon icon, String tone, String text) {
+        TONES.forEach(name -> Nodes.style(this, name, name.equals(tone)));
+        if (shownIcon.filter(icon::equals).isEmpty()) {
+            shownIcon = Optional.of(icon);
+            picture.getChildren().setAll(new IconView(icon));
+        }
+        message.setText(text);
+        Nodes.show(this, true);
+    }
+}

@@ -1,0 +1,109 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.app.ui.text.Spans;
+import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.app.ui.text.TimedPattern.Case;
+import io.e3fx.app.ui.text.TimedPattern.Kind;
+import java.util.regex.Matcher;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * A search within one text. Because of catastrophic backtracking, each search is aborted at a deadline or when its
+ * thread is interrupted. Immutable.
+ *
+ * @param query literal text or a regular expression, depending on {@code kind}
+ */
+record TextSearch(String query, Case caseRule, Kind kind) {
+
+    /** More matches than a user would step through. The displayed count indicates when this limit is reached. */
+    static final int MAX_MATCHES = 10_000;
+
+    /** Replacing is aborted beyond this length, which is too large for a value. */
+    static final int MAX_RESULT_CHARS = 8_000_000;
+
+    sealed interface Result {
+        /**
+         * The matches.
+         *
+         * @param isTruncated whether there may be more
+         */
+        record Found(Spans matches, boolean isTruncated) implements Result {}
+
+        /** The whole text after replacing all matches, or the replacement for a single match. */
+        record Replaced(String text, int count) implements Result {}
+
+        /** The regular expression or replacement is invalid. The message comes from its parser. */
+        record InvalidPattern(String message) implements Result {}
+
+        /** The search timed out, or its result would be too large. */
+        record LimitExceeded() implements Result {}
+    }
+
+    private interface Work {
+        Result on(Matcher matcher);
+    }
+
+    /** Finds all non-empty matches. */
+    Result find(String text) {
+        return guarded(text, matcher -> {
+            Spans.Builder matches = new Spans.Builder(64);
+            while (matcher.find()) {
+                if (matches.count() == MAX_MATCHES) {
+                    return new Result.Found(matches.build(), true);
+                }
+                matches.add(matcher.start(), matcher.end(), 0);
+            }
+            return new Result.Found(matches.build(), false);
+        });
+    }
+
+    /** Returns the replacement for one match, or {@link Result.LimitExceeded} if the range no longer matches. */
+    Result replacement(String text, int from, int to, String by) {
+        return guarded(text, matcher -> {
+            matcher.useTransparentBounds(true).useAnchoringBounds(false);
+            matcher.region(from, text.length());
+            if (!matcher.lookingAt() || matcher.end() != to) {
+                return new Result.LimitExceeded();
+            }
+            StringBuilder out = new StringBuilder();
+            matcher.appendReplacement(out, replacement(by));
+            return new Result.Replaced(out.substring(from), 1);
+        });
+    }
+
+    /** Returns the text with all matches replaced. */
+    Result replaceAll(String text, String by) {
+        return guarded(text, matcher -> {
+            StringBuilder out = new StringBuilder(text.length());
+            int count = 0;
+            while (matcher.find()) {
+                if (matcher.end() > matcher.start()) {
+                    matcher.appendReplacement(out, replacement(by));
+                    count++;
+                }
+                if (out.length() > MAX_RESULT_CHARS) {
+                    return new Result.LimitExceeded();
+                }
+            }
+            matcher.appendTail(out);
+            return new Result.Replaced(out.toString(), count);
+        });
+    }
+
+    private String replacement(String by) {
+        return kind == Kind.EXPRESSION ? by : Matcher.quoteReplacement(by);
+    }
+
+    private Result guarded(String text, Work work) {
+        if (query.isEmpty()) {
+            return new Result.Found(Spans.none(), false);
+        }
+        try {
+            return TimedPattern.of(query, caseRule, kind).on(text, work::on).orElseGet(Result.LimitExceeded::new);
+        } catch (PatternSyntaxException invalid) {
+            return new Result.InvalidPattern(invalid.getDescription());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+            return new Result.InvalidPattern(String.valueOf(invalid.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.client.Key;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+
+/** The user's display preferences for values, shared by all panes. Confined to the FX thread. */
+public final class ValueChoices {
+
+    /** More keys than a user would set formats for by hand. Beyond this limit, the oldest entry is evicted. */
+    static final int MAX_KEYS = 1_000;
+
+    private final BooleanProperty wraps = new SimpleBooleanProperty(true);
+    private final Map<Key, Format> formats = new LinkedHashMap<>();
+
+    /** Whether lines wrap at the edge of the pane. */
+    public BooleanProperty wrapsProperty() {
+        return wraps;
+    }
+
+    /** The format that the user selected for the key, if any. */
+    Optional<Format> format(Key key) {
+        return Optional.ofNullable(formats.get(key));
+    }
+
+    /** Sets the key's format; empty restores automatic detection. */
+    void selectFormat(Key key, Optional<Format> format) {
+        formats.remove(key);
+        format.ifPresent(selected -> formats.put(key, selected));
+        if (formats.size() > MAX_KEYS) {
+            formats.remove(formats.keySet().iterator().next());
+        }
+    }
+}

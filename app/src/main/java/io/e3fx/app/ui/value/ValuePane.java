@@ -1,0 +1,129 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.TextNames;
+import io.e3fx.app.ui.text.TextView;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+
+/** Shows a value as text, with format selection, validation and search. Encapsulates the underlying controls. */
+public final class ValuePane extends BorderPane implements AutoCloseable {
+
+    private final ValueViewModel model;
+    private final TextView view;
+    private final Finder finder;
+    private final GoToLineBar goToBar;
+    private final Subscriptions subscriptions = new Subscriptions();
+
+    /** Creates an empty, read-only pane. */
+    public ValuePane(String accessibleName, ValueContext context) {
+        Texts texts = context.texts();
+        model = new ValueViewModel(context);
+        view = new TextView(model.buffer(), Colours.STYLE_CLASSES, TextNames.of(accessibleName, texts::get));
+        view.setId("value");
+        finder = new Finder(context, model.buffer(), view::find, view::requestFocus);
+        goToBar = new GoToLineBar(view, texts);
+        FormatBar formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
+        ProblemBar problems = new ProblemBar(model, texts, this::jump);
+        getStyleClass().add("value-pane");
+        VBox bars = new VBox();
+        Nodes.fill(bars, formatBar, finder.bar(), goToBar);
+        setTop(bars);
+        setCenter(view);
+        setBottom(problems);
+        view.wrapsProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> context.choices().wrapsProperty().get() && !isTable(),
+                        context.choices().wrapsProperty(),
+                        model.stateProperty()));
+        subscriptions.add(view.wrapsProperty()::unbind);
+        subscriptions.add(formatBar::close);
+        subscriptions.add(problems::close);
+        subscriptions.add(finder::close);
+        subscriptions.add(model.stateProperty().subscribe(now -> {
+            view.editableProperty().set(now.isEditable());
+            finder.setEditable(now.isEditable());
+        }));
+        subscriptions.add(model.coloursProperty().subscribe(view::colour));
+        view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
+    }
+
+    /** The current value, updated as the user types. */
+    public ReadOnlyObjectProperty<Bytes> valueProperty() {
+        return model.valueProperty();
+    }
+
+    /** Whether the typed text cannot be decoded. If so, {@link #valueProperty} holds the last valid value. */
+    public ReadOnlyBooleanProperty brokenProperty() {
+        return model.brokenProperty();
+    }
+
+    /**
+     * Shows a value. The cursor does not move if the value is unchanged.
+     *
+     * @param key the value's key, under which the selected format is remembered
+     */
+    public void show(Key key, Bytes value) {
+        show(key, value, 0);
+    }
+
+    /** Shows a stored value, whose mod revision is the {@code resourceVersion} of a Kubernetes object. */
+    public void show(Key key, Bytes value, long modRevision) {
+        model.show(key, value, modRevision);
+    }
+
+    public void setEditable(boolean isEditable) {
+        model.setEditable(isEditable);
+    }
+
+    public void focus() {
+        view.requestFocus();
+    }
+
+    public Finder finder() {
+        return finder;
+    }
+
+    /** Asks for a line to go to. */
+    public void goToLine() {
+        goToBar.prompt();
+    }
+
+    /** Pretty-prints the draft while editing, and otherwise only the displayed text. */
+    public void prettyPrint() {
+        model.prettyPrint();
+    }
+
+    /** Minifies the draft while editing, and otherwise only the displayed text. */
+    public void minify() {
+        model.minify();
+    }
+
+    @Override
+    public void close() {
+        subscriptions.close();
+        model.close();
+        view.close();
+    }
+
+    /** Whether the display mode has aligned columns, which wrapping would break. */
+    private boolean isTable() {
+        return switch (model.stateProperty().get().display()) {
+            case BYTES, DECODED_BYTES, HEX -> true;
+            case AS_IS, LAID_OUT, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT, PROTOBUF -> false;
+        };
+    }
+
+    private void jump(int line, int column) {
+        view.goTo(line - 1, column - 1);
+        view.requestFocus();
+    }
+}

@@ -1,0 +1,5 @@
+/** Displaying, highlighting and editing a key's value as text. */
+@NullMarked
+package io.e3fx.app.ui.value;
+
+import org.jspecify.annotations.NullMarked;

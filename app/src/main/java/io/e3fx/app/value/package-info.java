@@ -1,5 +1,0 @@
-/** Displaying, highlighting and editing a key's value as text. */
-@NullMarked
-package io.e3fx.app.value;
-
-import org.jspecify.annotations.NullMarked;

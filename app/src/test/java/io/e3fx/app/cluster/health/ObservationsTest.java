@@ -1,0 +1,234 @@
+package io.e3fx.app.cluster.health;
+
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.cluster.health.Finding.Check;
+import io.e3fx.app.cluster.health.Finding.Severity;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.maintenance.FakeMaintenance;
+import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.MemberRoute;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.connection.Validity;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ObservationsTest {
+
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private HealthHistory history = HealthHistory.EMPTY;
+    private OptionalLong quotaBytes = OptionalLong.of(1000);
+    private Optional<Validity> server = Optional.of(validity(365, 300));
+    private Optional<Validity> client = Optional.empty();
+    private List<Alarm> alarms = List.of();
+    private long bytes = 799;
+    private long term = 2;
+
+    @Test
+    void reportsLostQuorumOnlyAfterProlongedElection() {
+        assertThat(poll(member("a", LEADERLESS, 9))).containsExactly(new Finding.Unchecked(Check.LEADER, List.of()));
+        now = now.plusSeconds(4);
+
+        assertThat(poll(member("a", LEADERLESS, 9), member("b", DOWN, 0)))
+                .containsExactly(new Finding.NoQuorum(1, 2), new Finding.Down(List.of("b")));
+        assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9))).isEmpty();
+    }
+
+    @Test
+    void locallyUnreachableMembersDoNotImplyLostQuorum() {
+        poll(member("a", FOLLOWER, 9), member("b", DOWN, 0), member("c", DOWN, 0));
+        now = now.plusSeconds(60);
+
+        assertThat(poll(member("a", FOLLOWER, 9), member("b", DOWN, 0), member("c", DOWN, 0)))
+                .containsExactly(new Finding.Down(List.of("b", "c")));
+    }
+
+    @Test
+    void reportsOneQuotaFindingAtATime() {
+        bytes = 800;
+        assertThat(poll(member("a", LEADER, 9)))
+                .containsExactly(new Finding.NearQuota("a", 800, 100, 1000, Severity.WARNING));
+        bytes = 950;
+        assertThat(poll(member("a", LEADER, 9))).extracting(Finding::severity).containsExactly(Severity.CRITICAL);
+        alarms = List.of(new Alarm("id-b", Alarm.Kind.NOSPACE));
+
+        assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
+                .containsExactly(new Finding.Alarmed(Alarm.Kind.NOSPACE, List.of("b")));
+    }
+
+    @Test
+    void ignoresAlarmsOfIsolatedMember() {
+        ObservedMember leader = member("a", LEADER, 9);
+        alarms = List.of(new Alarm("id-b", Alarm.Kind.CORRUPT));
+
+        assertThat(poll(leader, member("b", LEADERLESS, 9))).containsExactly(new Finding.Isolated(List.of("b")));
+        assertThat(poll(member("b", LEADER, 9))).containsExactly(new Finding.Alarmed(Alarm.Kind.CORRUPT, List.of("b")));
+    }
+
+    @Test
+    void lagIsMeasuredInTimeNotInEntries() {
+        for (long index = 50_000; index <= 500_000; index += 50_000) {
+            assertThat(poll(member("a", LEADER, index), member("b", FOLLOWER, index - 20_000)))
+                    .isEmpty();
+        }
+        now = now.plusSeconds(5);
+
+        assertThat(poll(member("a", LEADER, 500_000), member("b", FOLLOWER, 499_997)))
+                .containsExactly(new Finding.Lagging("b", 3));
+        assertThat(history.progress()).hasSizeLessThan(8);
+    }
+
+    @Test
+    void threeElectionsInTenMinutesAreFrequent() {
+        for (int elections = 0; elections < 3; elections++) {
+            assertThat(poll(member("a", LEADER, 9))).isEmpty();
+            term += 4;
+        }
+        assertThat(poll(member("a", LEADER, 9))).containsExactly(new Finding.FrequentElections(3));
+        now = now.plus(Duration.ofMinutes(10));
+
+        assertThat(poll(member("a", LEADER, 9))).isEmpty();
+    }
+
+    @Test
+    void scalesExpiryWarningsToCertificateLifetime() {
+        server = Optional.of(validity(365, 29));
+        client = Optional.of(validity(365, -1));
+        assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
+                .containsExactly(
+                        new Finding.ClientCertificate(client.get().notAfter(), Severity.CRITICAL),
+                        new Finding.ServerCertificate(
+                                List.of("a", "b"), server.get().notAfter(), Severity.WARNING));
+
+        server = Optional.of(validity(2, 1));
+        client = Optional.of(validity(365, 31));
+        assertThat(poll(member("a", LEADER, 9))).isEmpty();
+    }
+
+    @Test
+    void reportsSkippedChecks() {
+        assertThat(poll()).containsExactly(new Finding.Unchecked(Check.MEMBERS, List.of()));
+        assertThat(poll(FakeMaintenance.member(1, LEADER)))
+                .containsExactly(new Finding.Unchecked(Check.STATUS, List.of("etcd1")));
+        quotaBytes = OptionalLong.empty();
+        server = Optional.empty();
+
+        assertThat(poll(member("a", LEADER, 10)))
+                .containsExactly(
+                        new Finding.Unchecked(Check.QUOTA, List.of("a")),
+                        new Finding.Unchecked(Check.CERTIFICATE, List.of("a")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(MemberRoute.Kind.class)
+    void anUnreachableMemberIsAWarningOnlyIfItMayBeDown(MemberRoute.Kind route) {
+        ObservedMember leader = member("a", LEADER, 10);
+        List<String> advertised = List.of("http://localhost:2379");
+
+        assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.CONNECTED)))
+                .containsExactly(new Finding.Unreachable(List.of("b"), route, advertised, true))
+                .allMatch(finding -> finding.severity() == Finding.Severity.UNCHECKED);
+        assertThat(poll(leader, routed(ObservedState.UNREACHABLE, route, MemberRoute.Report.NONE)))
+                .extracting(Finding::severity)
+                .containsExactly(Finding.Severity.WARNING);
+    }
+
+    @Test
+    void reportsAnAdvertisedUrlThatIsNotUsed() {
+        assertThat(poll(routed(LEADER, MemberRoute.Kind.ENTERED, MemberRoute.Report.NONE)))
+                .containsExactly(new Finding.EnteredOnly(
+                        List.of("b"), List.of("https://b:2379"), List.of("http://localhost:2379")));
+    }
+
+    @Test
+    void warnsOfAMemberThatStopsRespondingWhileItsPeersStayConnected() {
+        ObservedMember leader = member("a", LEADER, 10);
+        Optional<URI> known = Optional.of(URI.create("http://localhost:2379"));
+
+        assertThat(poll(
+                        leader,
+                        routed(ObservedState.UNREACHABLE, MemberRoute.Kind.ADVERTISED, MemberRoute.Report.CONNECTED, known)))
+                .containsExactly(new Finding.Unresponsive(List.of("b")));
+        assertThat(poll(
+                        leader,
+                        routed(ObservedState.UNREACHABLE, MemberRoute.Kind.ENTERED, MemberRoute.Report.CONNECTED, known)))
+                .extracting(Finding::severity)
+                .containsExactly(Finding.Severity.WARNING);
+    }
+
+    private ObservedMember routed(ObservedState observedState, MemberRoute.Kind route, MemberRoute.Report report) {
+        return routed(
+                observedState, route, report, member("b", observedState, 10).clientUrl().filter(_ -> observedState.isUp()));
+    }
+
+    private ObservedMember routed(
+            ObservedState observedState, MemberRoute.Kind route, MemberRoute.Report report, Optional<URI> address) {
+        ObservedMember b = member("b", observedState, 10);
+        return new ObservedMember(
+                b.id(),
+                b.name(),
+                address,
+                observedState,
+                b.raftTerm(),
+                b.raftIndex(),
+                b.etcdIndex(),
+                b.latency(),
+                b.downSince(),
+                false,
+                b.status(),
+                new MemberRoute(route, List.of(URI.create("http://localhost:2379")), report));
+    }
+
+    /** Also checks that each finding has a title and a remedy. */
+    private List<Finding> poll(ObservedMember... members) {
+        now = now.plusSeconds(1);
+        ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());
+        history = history.after(cluster, now);
+        var facts =
+                Stream.of(members).collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
+        List<Finding> findings = new Observations(cluster, history, facts, client, false, now).findings();
+        for (Finding finding : findings) {
+            FindingText text = FindingText.of(finding, now, Texts.load());
+            assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));
+        }
+        return findings;
+    }
+
+    private Validity validity(int lifetimeDays, int daysLeft) {
+        Instant notAfter = now.plus(Duration.ofDays(daysLeft));
+        return new Validity(notAfter.minus(Duration.ofDays(lifetimeDays)), notAfter);
+    }
+
+    private ObservedMember member(String name, ObservedState observedState, long raftIndex) {
+        return new ObservedMember(
+                "id-" + name,
+                name,
+                Optional.of(URI.create("https://" + name + ":2379")),
+                observedState,
+                OptionalLong.of(term),
+                OptionalLong.of(raftIndex),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.of(new Maintenance.Status("3.5.30", bytes, 100, OptionalLong.empty(), false, alarms))
+                        .filter(_ -> observedState.isUp()));
+    }
+}

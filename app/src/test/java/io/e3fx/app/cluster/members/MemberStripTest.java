@@ -1,0 +1,120 @@
+package io.e3fx.app.cluster.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
+import javafx.scene.layout.VBox;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+@ExtendWith(FxExtension.class)
+class MemberStripTest {
+
+    private static final Instant DOWN = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final MembersViewModel model = new MembersViewModel(MemberActions.none());
+    private final AtomicInteger opened = new AtomicInteger();
+    private Instant now = DOWN;
+    private Stage stage;
+    private MemberStrip view;
+
+    @Start
+    void start(Stage shared) {
+        // Resizing the shared stage would affect later tests.
+        stage = new Stage();
+        view = new MemberStrip(model, opened::incrementAndGet, Texts.load(), () -> now);
+        model.accept(List.of(new ObservedCluster(
+                List.of(member("etcd1", ObservedMember.ObservedState.LEADER), member("etcd2", ObservedMember.ObservedState.DOWN)),
+                Optional.empty())));
+        stage.setScene(new Scene(new VBox(view)));
+        stage.setWidth(1000);
+        stage.setHeight(800);
+        stage.show();
+    }
+
+    @AfterEach
+    void close(FxRobot robot) {
+        robot.interact(stage::hide);
+    }
+
+    @Test
+    void oneLineShowsEachMemberWithLeaderTermAndIndexes(FxRobot robot) {
+        assertThat(List.of("etcd1", "Leader", "etcd2", "1 of 2 up", "Term 2", "Raft index 5,029", "etcd index 5,029"))
+                .allMatch(text -> shows(robot, text));
+        assertThat(view.getHeight()).isLessThan(40);
+        robot.clickOn("#member-etcd2");
+        assertThat(opened).hasValue(1);
+    }
+
+    @Test
+    void keepsRoleInAccessibleNameWhenNarrow(FxRobot robot) throws Exception {
+        robot.interact(() -> stage.setWidth(500));
+        assertThat(shows(robot, "Leader")).isFalse();
+        assertThat(robot.lookup("#member-etcd1").query().getAccessibleText()).isEqualTo("etcd1: Leader");
+        assertThat(shows(robot, "Down 0 s")).isTrue();
+        assertThat(shows(robot, "Term 2")).isTrue();
+    }
+
+    @Test
+    void updatesMemberDowntime(FxRobot robot) {
+        assertThat(shows(robot, "Down 0 s")).isTrue();
+        now = DOWN.plusSeconds(75);
+        robot.interact(view::tick);
+        assertThat(shows(robot, "Down 1 min 15 s")).isTrue();
+    }
+
+    /** JavaFX restyles a card whenever its style classes are modified, and members are polled twice a second. */
+    @Test
+    void doesNotRestyleUnchangedMembers(FxRobot robot) {
+        AtomicInteger changes = new AtomicInteger();
+        Set<Node> all = robot.from(view).lookup((Node _) -> true).queryAll();
+        all.forEach(node -> node.getStyleClass().subscribe(changes::incrementAndGet));
+        ObservedCluster same = model.clusterProperty().get();
+
+        robot.interact(() -> model.accept(List.of(new ObservedCluster(same.members(), same.problem()))));
+        robot.interact(view::tick);
+
+        assertThat(all).hasSizeGreaterThan(20);
+        assertThat(changes).hasValue(0);
+    }
+
+    private static boolean isShown(Node node) {
+        return node == null || node.isVisible() && isShown(node.getParent());
+    }
+
+    private static boolean shows(FxRobot robot, String text) {
+        return robot.lookup((Labeled label) -> text.equals(label.getText()) && isShown(label))
+                .tryQuery()
+                .isPresent();
+    }
+
+    private static ObservedMember member(String name, ObservedMember.ObservedState observedState) {
+        return new ObservedMember(
+                name,
+                name,
+                Optional.empty(),
+                observedState,
+                OptionalLong.of(2),
+                OptionalLong.of(5029),
+                OptionalLong.of(5029),
+                Optional.of(Duration.ofMillis(3)),
+                observedState.isUp() ? Optional.empty() : Optional.of(DOWN));
+    }
+}

@@ -1,0 +1,219 @@
+package io.e3fx.app.cluster.timeline;
+
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.DOWN;
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.FOLLOWER;
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
+import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.cluster.members.MembersViewModel.Card;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class HistoryTest {
+
+    private final History history = new History();
+    private final TimelineTexts texts = new TimelineTexts(Texts.load());
+    private List<InjectedFault> faults = List.of();
+
+    private String idSuffix = "";
+
+    @Test
+    void listsFailoverOnceAndNothingForFirstPoll() {
+        assertThat(poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER)).isFalse();
+        assertThat(poll(1_000, 2, 1, DOWN, LEADERLESS, FOLLOWER)).isTrue();
+        assertThat(poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER)).isTrue();
+        assertThat(poll(3_000, 3, 1, DOWN, LEADER, FOLLOWER)).isFalse();
+
+        assertThat(events()).containsExactly("m1 elected leader, term 3", "m1: No leader", "m0: Unreachable");
+        assertThat(roleAt(0, 500)).contains(Role.LEADER);
+        assertThat(roleAt(0, 2_500)).contains(Role.UNREACHABLE);
+        assertThat(roleAt(1, 2_500)).contains(Role.LEADER);
+    }
+
+    @Test
+    void recordsReelectionButIgnoresDeposedLeader() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        poll(1_000, 4, 1, LEADER, FOLLOWER);
+        poll(2_000, 3, 1, FOLLOWER, LEADER);
+
+        assertThat(events()).filteredOn(text -> text.contains("elected")).containsExactly("m0 elected leader, term 4");
+    }
+
+    @Test
+    void nothingIsKnownAboutAPeriodWithoutPolls() {
+        poll(0, 2, 1, LEADER);
+        poll(1_000, 2, 11, LEADER);
+        poll(60_000, 2, 500, LEADER);
+        poll(61_000, 2, 500, LEADER);
+
+        assertThat(roleAt(0, 30_000)).isEmpty();
+        assertThat(roleAt(0, 60_500)).contains(Role.LEADER);
+        assertThat(rates()).containsExactly(10.0, 0.0);
+    }
+
+    @Test
+    void revisionsOfTwoKeyspacesAreNotCompared() {
+        poll(0, 2, 10, LEADER);
+        poll(1_000, 2, 15, LEADER);
+        history.switchKeyspace();
+        poll(2_000, 2, 9_000, LEADER);
+        poll(3_000, 2, 9_002, LEADER);
+
+        assertThat(rates()).containsExactly(5.0, 2.0);
+        assertThat(history.lanes().getFirst().roles().since(at(0))).hasSize(1);
+    }
+
+    @Test
+    void faultsAndRemovalsAreListed() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        faults = List.of(
+                new InjectedFault("m1", InjectedFault.Kind.DELAY, List.of(), false, Duration.ofMillis(200), at(9_000)));
+        poll(1_000, 2, 1, LEADER, FOLLOWER);
+        faults = List.of();
+        poll(2_000, 2, 1, LEADER, FOLLOWER);
+        poll(3_000, 2, 1, LEADER);
+        poll(4_000, 2, 1, LEADER);
+
+        assertThat(events()).containsExactly("m1 removed", "Delay 200 ms cleared on m1", "Delay 200 ms injected on m1");
+    }
+
+    @Test
+    void aWipedMemberContinuesItsLane() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        poll(1_000, 2, 1, LEADER, FOLLOWER);
+        idSuffix = "-new";
+        poll(2_000, 2, 1, LEADER, FOLLOWER);
+
+        assertThat(history.lanes()).hasSize(2);
+        assertThat(roleAt(1, 500)).isPresent().isEqualTo(roleAt(1, 2_000));
+    }
+
+    @Test
+    void memoryIsBoundedByAgeAndByCount() {
+        int polls = 2 * Track.MAX_SPANS;
+        for (int i = 0; i < polls; i++) {
+            poll(i * 100L, 2, i, i % 2 == 0 ? LEADER : DOWN);
+        }
+        assertThat(history.lanes().getFirst().roles().since(at(0))).hasSize(Track.MAX_SPANS);
+        assertThat(history.events()).hasSize(History.MAX_EVENTS);
+
+        poll(polls * 100L + History.RETENTION.toMillis(), 2, 1, LEADER);
+        assertThat(history.lanes().getFirst().roles().since(at(0))).hasSize(1);
+        assertThat(history.events()).hasSizeLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void aClockThatIsSetBackLeavesNoOverlap() {
+        poll(10_000, 2, 1, LEADER);
+        poll(11_000, 2, 1, LEADER);
+        poll(5_000, 2, 1, FOLLOWER);
+
+        assertThat(history.lanes().getFirst().roles().since(at(0)))
+                .containsExactly(new Track.Span<>(at(5_000), at(5_000), Role.FOLLOWER));
+    }
+
+    @Test
+    void gapHasMeasuredBounds() {
+        acknowledge(0);
+        send(250, 1_750);
+        assertThat(events()).containsExactly("No writes for at least 1.2 s");
+
+        acknowledge(1_760);
+        assertThat(events()).containsExactly("No writes for 1.2–1.8 s");
+        assertThat(history.writes().at(at(1_000))).isEmpty();
+    }
+
+    @Test
+    void gapIsLessPreciseAfterALongProbeInterval() {
+        acknowledge(0);
+        send(5_000, 6_000);
+        acknowledge(6_010);
+
+        assertThat(events()).containsExactly("No writes for 0.7–6.1 s");
+    }
+
+    @Test
+    void reportsNoGapForSilentMemberRareProbesOrNoInitialSuccess() {
+        send(0, 3_000);
+        acknowledge(3_010);
+        send(8_000, 8_200);
+        acknowledge(8_210);
+        send(13_000, 13_000);
+        acknowledge(15_000);
+
+        assertThat(events()).isEmpty();
+        assertThat(history.writes().at(at(6_000))).isEmpty();
+    }
+
+    @Test
+    void aGapWhoseEndWasNotSeenHasNoUpperBound() {
+        acknowledge(0);
+        send(100, 1_100);
+        history.record(new ProbeEvent.Interrupted());
+        acknowledge(600_000);
+
+        assertThat(events()).containsExactly("No writes for at least 0.7 s");
+    }
+
+    private void send(long fromMillis, long toMillis) {
+        for (long millis = fromMillis; millis <= toMillis; millis += 100) {
+            history.record(new ProbeEvent.Sent(at(millis), 3));
+        }
+    }
+
+    private void acknowledge(long millis) {
+        history.record(new ProbeEvent.Acknowledged(at(millis), Duration.ofMillis(5)));
+    }
+
+    private boolean poll(long millis, long term, long revision, ObservedState... observedStates) {
+        List<ObservedMember> members = new ArrayList<>();
+        for (ObservedState observedState : observedStates) {
+            String name = "m" + members.size();
+            OptionalLong index = OptionalLong.of(revision);
+            members.add(new ObservedMember(
+                    name + idSuffix,
+                    name,
+                    Optional.empty(),
+                    observedState,
+                    OptionalLong.of(term),
+                    index,
+                    index,
+                    Optional.of(Duration.ofNanos(millis)),
+                    Optional.empty()));
+        }
+        ObservedCluster cluster = new ObservedCluster(members, Optional.empty());
+        List<Card> cards = cluster.members().stream()
+                .map(member -> new Card(member, Optional.empty(), Optional.empty()))
+                .toList();
+        return history.record(new Observation(at(millis), cluster, cards, faults));
+    }
+
+    private List<String> events() {
+        return history.events().stream().map(texts::event).toList();
+    }
+
+    private List<Double> rates() {
+        return history.metric(Metric.REVISIONS).since(at(0)).stream()
+                .map(Track.Span::value)
+                .toList();
+    }
+
+    private Optional<Role> roleAt(int lane, long millis) {
+        return history.lanes().get(lane).roles().at(at(millis));
+    }
+
+    private static Instant at(long millis) {
+        return Instant.ofEpochMilli(millis);
+    }
+}

@@ -1,0 +1,45 @@
+package io.e3fx.app.cluster.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class ProbeScheduleTest {
+
+    private static final Instant START = Instant.EPOCH;
+    private static final Instant LATER = START.plus(ProbeSchedule.ALERT);
+
+    private final ProbeSchedule schedule = new ProbeSchedule();
+
+    @Test
+    void probesAreRareUnlessTheTimelineIsShown() {
+        schedule.sent(START);
+        schedule.acknowledged();
+        assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.IDLE);
+
+        schedule.setShown(true);
+        assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.SHOWN);
+    }
+
+    @Test
+    void missingResponseOrClusterChangeRaisesRateTemporarily() {
+        schedule.sent(START);
+        assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.FAST);
+
+        schedule.sent(LATER);
+        assertThat(schedule.remaining(LATER)).isEqualTo(ProbeSchedule.IDLE);
+
+        schedule.clusterChanged(LATER);
+        assertThat(schedule.remaining(LATER)).isEqualTo(ProbeSchedule.FAST);
+    }
+
+    @Test
+    void detectsSleepAndBackwardClockJump() {
+        schedule.sent(START);
+
+        assertThat(schedule.hasSkipped(START.plus(ProbeSchedule.IDLE))).isFalse();
+        assertThat(schedule.hasSkipped(START.plusSeconds(60))).isTrue();
+        assertThat(schedule.hasSkipped(START.minusSeconds(1))).isTrue();
+    }
+}

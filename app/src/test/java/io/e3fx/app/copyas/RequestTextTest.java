@@ -1,0 +1,282 @@
+package io.e3fx.app.copyas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.v2.KeyRequests;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.v2.DirectoryWrite;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestTextTest {
+
+    private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
+    private static final RequestText TEXT = new RequestText(Endpoint.parse("http://127.0.0.1:2379"));
+    private static final String CTL = "ETCDCTL_API=2 etcdctl --endpoints http://127.0.0.1:2379 ";
+
+    @Test
+    void leavesSimpleValuesUnquoted() {
+        RawRequest request = set("/a/b", "world");
+        assertThat(TEXT.curl(request)).isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a/b -XPUT -d value=world");
+        assertThat(TEXT.httpie(request)).isEqualTo("http --form PUT http://127.0.0.1:2379/v2/keys/a/b value=world");
+        assertThat(TEXT.etcdctl(request)).contains(CTL + "set /a/b world");
+    }
+
+    @Test
+    void quotesShellMetacharacters() {
+        assertThat(TEXT.curl(set("/it's", "a 'b' &c")))
+                .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/it%27s -XPUT --data-urlencode"
+                        + " 'value=a '\\''b'\\'' &c'");
+    }
+
+    @Test
+    void escapesUnsafeUrlCharacters() {
+        assertThat(TEXT.curl(KeyRequests.read(Key.of("/a b/\u00e4?"))))
+                .isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a%20b/%C3%A4%3F");
+    }
+
+    @Test
+    void swapUsesPrevIndexAndKeepsRemainingTtl() {
+        KeyNode node = new KeyNode(
+                Key.of("/a"),
+                Optional.of(Bytes.of("0")),
+                false,
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(90)),
+                List.of(),
+                7,
+                7);
+        assertThat(TEXT.curl(KeyRequests.save(node, Bytes.of("1"))))
+                .isEqualTo("curl -L 'http://127.0.0.1:2379/v2/keys/a?prevIndex=7' -XPUT -d value=1 -d" + " ttl=90");
+        assertThat(TEXT.etcdctl(KeyRequests.save(node, Bytes.of("1"))))
+                .contains(CTL + "set --swap-with-index 7 --ttl 90 /a 1");
+    }
+
+    @Test
+    void returnsEmptyWithoutEtcdctlEquivalent() {
+        assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
+                .isEmpty();
+        assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
+        assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
+    }
+
+    @Test
+    void everyKindOfRequestHasItsEtcdctlCommand() {
+        Ttl ten = new Ttl.Seconds(10);
+        assertThat(List.of(
+                                KeyRequests.read(Key.of("/a")),
+                                KeyRequests.list(Key.of("/a")),
+                                KeyRequests.subtree(Key.of("/a")),
+                                KeyRequests.watch(Key.of("/a")),
+                                KeyRequests.of(Write.create(Key.of("/a"), Bytes.of("-x"), ten)),
+                                KeyRequests.of(new Write.Append(Key.of("/q"), Bytes.of("x"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Create(Key.of("/d"), Ttl.NONE)),
+                                KeyRequests.of(new DirectoryWrite.Update(Key.of("/d"), ten)),
+                                KeyRequests.of(Write.delete(Key.of("/a"))),
+                                KeyRequests.of(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
+                                KeyRequests.of(new DirectoryWrite.Delete(Key.of("/d"))),
+                                KeyRequests.of(new Write.DeletePrefix(Key.of("/d"))))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.substring(CTL.length())))
+                .containsExactly(
+                        "get /a",
+                        "ls --sort /a",
+                        "ls --recursive --sort /a",
+                        "watch --recursive /a",
+                        "mk --ttl 10 -- /a -x",
+                        "mk --in-order /q x",
+                        "mkdir /d",
+                        "updatedir --ttl 10 /d",
+                        "rm /a",
+                        "rm --with-index 5 /a",
+                        "rmdir /d",
+                        "rm --recursive /d");
+    }
+
+    @Test
+    void includesUserAndTlsFilesButNoPassword() {
+        RequestText secured = new RequestText(
+                Endpoint.parse("https://h:2379"),
+                Optional.of("root"),
+                Optional.of(new TlsFiles(
+                        Optional.of(Path.of("/my ca.pem")),
+                        Optional.of(Path.of("/c.pem")),
+                        Optional.of(Path.of("/k.pem")))));
+        RawRequest request = KeyRequests.read(Key.of("/a"));
+        assertThat(secured.curl(request)).endsWith(" -u root --cacert '/my ca.pem' --cert /c.pem --key /k.pem");
+        assertThat(secured.httpie(request))
+                .startsWith("http -a root --verify '/my ca.pem' --cert /c.pem --cert-key /k.pem GET");
+        assertThat(secured.etcdctl(request))
+                .hasValueSatisfying(line -> assertThat(line)
+                        .contains("--username root --ca-file '/my ca.pem' --cert-file /c.pem"
+                                + " --key-file /k.pem get"));
+    }
+
+    @Test
+    void masksPasswordOfNewUser() {
+        RawRequest request = RawRequest.parse(
+                "PUT", "/v2/auth/users/u", Optional.of("{\"user\":\"u\",\"password\" : \"se\\\"cret\",\"roles\":[]}"));
+        assertThat(TEXT.curl(request)).contains("\"password\" : \"***\",\"roles\"");
+        assertThat(TEXT.curl(request) + TEXT.httpie(request)).doesNotContain("cret\"");
+    }
+
+    @Test
+    void sendsValuesWithHttpieSyntaxAsRawBody() {
+        for (String value : List.of("=x", "@file", "a\\=b", "x\0y")) {
+            assertThat(TEXT.httpie(set("/a", value)))
+                    .startsWith("http --raw value=")
+                    .endsWith(
+                            " PUT http://127.0.0.1:2379/v2/keys/a" + " Content-Type:application/x-www-form-urlencoded");
+        }
+    }
+
+    @Test
+    void formatsV3RequestsForGatewayAndEtcdctl() {
+        RawRequest read = V3.read(Key.of("/a"));
+        assertThat(TEXT.curl(read))
+                .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
+                        + " application/json' -d '{\"key\":\"L2E=\"}'");
+        assertThat(TEXT.httpie(read))
+                .isEqualTo("http --raw '{\"key\":\"L2E=\"}' POST http://127.0.0.1:2379/v3/kv/range");
+        Ttl ten = new Ttl.Seconds(10);
+        String program = "ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:2379 ";
+        assertThat(List.of(
+                                read,
+                                V3.readBelow(Key.of("/a")),
+                                V3.readBelow(Key.ROOT),
+                                V3.watch(Key.of("/a")),
+                                v3(Write.put(Key.of("a"), Bytes.of("it's"), Ttl.NONE)),
+                                v3(Write.put(Key.of("/-a"), Bytes.of("-x"), Ttl.NONE)),
+                                v3(Write.delete(Key.of("/a"))),
+                                v3(new Write.Delete(Key.of("/a"), Guard.modRevision(5))),
+                                v3(Write.put(Key.of("/a"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE)))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.replace(program, "")))
+                .containsExactly(
+                        "get /a",
+                        "get --prefix /a/",
+                        "get --prefix ''",
+                        "watch --prefix /a/",
+                        "put a 'it'\\''s'",
+                        "put -- /-a -x",
+                        "del /a",
+                        "printf '%s\\n' 'mod(\"/a\") = \"5\"' '' 'del -- \"/a\"' '' 'get"
+                                + " --keys-only -- \"/a\"' '' | txn",
+                        "printf '%s\\n' '' 'put -- \"/a\" \"\\xff\\n\"' '' '' | txn");
+        assertThat(TEXT.etcdctl(v3(Write.put(Key.of("/a"), Bytes.of("1"), ten))))
+                .contains("LEASE=$(%slease grant 10 | cut -d' ' -f2); %sput --lease=\"$LEASE\" /a 1"
+                        .formatted(program, program));
+        assertThat(V3.of(new DirectoryWrite.Create(Key.of("/d"), ten))).isEmpty();
+    }
+
+    @Test
+    void formatsMaintenanceCommands() {
+        assertThat(List.of(
+                                post("/v3/kv/compaction", "{\"revision\":\"7\"}"),
+                                post("/v3/maintenance/defragment", "{}"),
+                                post("/v3/maintenance/snapshot", "{}"),
+                                post("/v3/maintenance/transfer-leadership", "{\"targetID\":\"255\"}"))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.substring(line.indexOf("2379 ") + 5)))
+                .containsExactly("compaction 7", "defrag", "snapshot save snapshot.db", "move-leader ff");
+    }
+
+    @Test
+    void formatsUserAndRoleCommandsWithoutPassword() {
+        assertThat(List.of(
+                                post("/v3/auth/user/add", "{\"name\":\"ann\",\"password\":\"secret\"}"),
+                                post("/v3/auth/user/grant", "{\"user\":\"ann\",\"role\":\"r\"}"),
+                                post(
+                                        "/v3/auth/role/grant",
+                                        "{\"name\":\"r\",\"perm\":{\"key\":\"L2Ev\",\"range_end\":\"L2Ew\"}}"),
+                                put("/v2/auth/users/ann", "{\"password\":\"secret\",\"roles\":null}"),
+                                put("/v2/auth/users/ann", "{\"password\":\"secret\",\"roles\":[]}"),
+                                put("/v2/auth/users/ann", "{\"grant\":[\"r\"]}"),
+                                put("/v2/auth/roles/r", "{\"revoke\":{\"kv\":{\"read\":[\"/a/*\"],\"write\":null}}}"))
+                        .stream()
+                        .map(request -> TEXT.etcdctl(request).orElseThrow())
+                        .map(line -> line.substring(line.indexOf("2379 ") + 5)))
+                .containsExactly(
+                        "user add ann",
+                        "user grant-role ann r",
+                        "role grant-permission --prefix r READ /a/",
+                        "user add ann",
+                        "user passwd ann",
+                        "user grant --roles r ann",
+                        "role revoke --path '/a/*' --read r");
+    }
+
+    private static RawRequest put(String path, String body) {
+        return RawRequest.parse("PUT", path, Optional.of(body));
+    }
+
+    private static RawRequest post(String path, String body) {
+        return RawRequest.parse("POST", path, Optional.of(body));
+    }
+
+    private static RawRequest v3(Write write) {
+        return V3.of(write).orElseThrow();
+    }
+
+    /** A shell must split the command into exactly the original arguments, whatever they contain. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "it's",
+                "$(id)`id`$HOME",
+                "\"\\\"",
+                "a\nb\tc",
+                "; rm -rf /",
+                "--help",
+                "~root",
+                "*?[a]",
+                "!!",
+                "#no",
+                "\u00fc\ud83d\ude00\u202e",
+                "\\",
+                ""
+            })
+    void noValueEscapesItsQuotes(String value) throws Exception {
+        RawRequest request = set("/k", value);
+        assertThat(words(TEXT.etcdctl(request).orElseThrow().substring("ETCDCTL_API=2 ".length())))
+                .endsWith("/k", value);
+        assertThat(words(TEXT.curl(request)))
+                .anySatisfy(word -> assertThat(word).isEqualTo("value=" + value));
+        assertThat(words(TEXT.httpie(request))).isNotEmpty();
+    }
+
+    private static RawRequest set(String key, String value) {
+        return KeyRequests.of(Write.put(Key.of(key), Bytes.of(value), Ttl.NONE));
+    }
+
+    private static List<String> words(String line) throws IOException, InterruptedException {
+        Process sh = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + line)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String out = new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(sh.waitFor()).isZero();
+        List<String> words = new ArrayList<>(List.of(out.split("\0", -1)));
+        words.removeLast();
+        return words;
+    }
+}

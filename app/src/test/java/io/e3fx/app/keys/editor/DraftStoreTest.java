@@ -1,0 +1,240 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.drafts.DraftLimits;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.testkit.TestKit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javafx.util.Subscription;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DraftStoreTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final List<List<String>> restored = new ArrayList<>();
+    private final List<Drafts.StorageError> errors = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    Path home;
+
+    private final Drafts.Listener listener = new Drafts.Listener() {
+        @Override
+        public void restored(List<Key> drafts) {
+            restored.add(drafts.stream().map(Key::toString).toList());
+        }
+
+        @Override
+        public void corrupt(int count) {
+            throw new AssertionError("damaged: " + count);
+        }
+
+        @Override
+        public void warn(Drafts.StorageError storageError) {
+            errors.add(storageError);
+        }
+    };
+
+    @Test
+    void restoresDraftWhenClusterIsReopened() {
+        keys.put("/k", "old");
+        EditorViewModel first = open("one");
+        first.select(Optional.of(Key.of("/k")));
+        first.edit();
+        first.type(Bytes.of("mine"));
+        EditorViewModel second = open("one");
+        assertThat(restored.getLast()).isEqualTo(List.of("/k"));
+        second.select(Optional.of(Key.of("/k")));
+        assertThat(second.stateProperty().get().typed()).contains(Bytes.of("mine"));
+        open("another");
+        assertThat(restored).as("of another cluster").hasSize(1);
+    }
+
+    @Test
+    void restoredDraftConflictsWithConcurrentChange() {
+        keys.put("/k", "old");
+        EditorViewModel first = open("one");
+        first.select(Optional.of(Key.of("/k")));
+        first.edit();
+        first.type(Bytes.of("mine"));
+        keys.put("/k", "theirs");
+        EditorViewModel second = open("one");
+        second.select(Optional.of(Key.of("/k")));
+        assertThat(second.stateProperty().get())
+                .isInstanceOfSatisfying(
+                        EditState.Editing.class,
+                        editing -> assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class));
+    }
+
+    @Test
+    void forgetsSavedDraft() {
+        keys.put("/k", "old");
+        EditorViewModel editor = open("one");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+        editor.save();
+        open("one");
+        assertThat(restored).isEmpty();
+    }
+
+    @Test
+    void reportsDraftsBeyondTheLimit() {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        DraftLimits two = new DraftLimits(2, 1_000);
+        new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", editor, listener);
+        type(editor, "/a", "1");
+        type(editor, "/b", "2");
+        assertThat(errors).isEmpty();
+        type(editor, "/c", "3");
+        type(editor, "/c", "34");
+        assertThat(errors).isEqualTo(List.of(new Drafts.StorageError.LimitExceeded(List.of(Key.of("/c")))));
+        open("one");
+        assertThat(restored.getLast()).containsExactlyInAnyOrder("/a", "/b");
+    }
+
+    @Test
+    void limitsDraftCountAndBytes() {
+        Draft draft = new Draft(KeyNodes.key("/k", "", 1), Bytes.of("x".repeat(98)));
+        assertThat(draft.bytes()).isEqualTo(200);
+        DraftLimits limits = new DraftLimits(3, 401);
+        assertThat(limits.hasCapacity(List.of(draft, draft))).isTrue();
+        assertThat(new DraftLimits(3, 400).hasCapacity(List.of(draft, draft))).isFalse();
+        assertThat(new DraftLimits(2, 401).hasCapacity(List.of(draft, draft))).isFalse();
+        List<Draft> maximum = Collections.nCopies(DraftLimits.DEFAULTS.maxDrafts() - 1, draft);
+        assertThat(DraftLimits.DEFAULTS.hasCapacity(maximum)).isTrue();
+    }
+
+    @Test
+    void rejectsEditingAtTheDraftLimit() {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        for (int number = 0; number < DraftLimits.DEFAULTS.maxDrafts(); number++) {
+            type(editor, "/k" + number, "mine");
+        }
+        keys.put("/one more", "x");
+        editor.select(Optional.of(Key.of("/one more")));
+        editor.edit();
+        assertThat(editor.stateProperty().get())
+                .isEqualTo(
+                        new EditState.Viewing(keys.node("/one more").orElseThrow(), EditState.ViewNote.TOO_MANY_DRAFTS));
+        editor.select(Optional.of(Key.of("/k7")));
+        editor.save();
+        editor.select(Optional.of(Key.of("/one more")));
+        editor.edit();
+        assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Editing.class);
+    }
+
+    @Test
+    void retriesFailedDiskWriteAndWarnsOnce() throws Exception {
+        Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50)).join("one", editor, listener);
+        type(editor, "/a", "1");
+        type(editor, "/b", "2");
+        assertThat(errors).hasSize(1).first().isInstanceOf(Drafts.StorageError.NotWritten.class);
+        Files.delete(blocked);
+        kit.clock().advance(Duration.ofSeconds(2));
+        assertThat(draftFiles(blocked)).isEqualTo(2);
+        assertThat(errors).as("reported once").hasSize(1);
+    }
+
+    @Test
+    void keyWithDraftCannotBeEditedInAnotherTab() {
+        keys.put("/k", "old");
+        Drafts drafts = new Drafts(home, background);
+        EditorViewModel first = join(drafts);
+        EditorViewModel second = join(drafts);
+        second.select(Optional.of(Key.of("/k")));
+        second.edit();
+        type(first, "/k", "mine");
+        second.type(Bytes.of("other"));
+        assertThat(second.stateProperty().get()).isEqualTo(elsewhere());
+        second.edit();
+        assertThat(second.stateProperty().get()).isEqualTo(elsewhere());
+        type(second, "/b", "beside");
+        open("one");
+        assertThat(restored.getLast()).containsExactly("/b", "/k");
+        first.revert();
+        type(second, "/k", "other");
+        assertThat(second.draftKeys()).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/k"));
+    }
+
+    @Test
+    void draftsOfClosedTabMoveToAnotherOrTheNextTab() {
+        Drafts drafts = new Drafts(home, background);
+        EditorViewModel first = new EditorViewModel(keys, background, kit.clock());
+        Subscription page = drafts.join("one", first, listener);
+        EditorViewModel second = new EditorViewModel(keys, background, kit.clock());
+        Subscription other = drafts.join("one", second, listener);
+        type(first, "/k", "mine");
+        page.unsubscribe();
+        assertThat(restored).isEqualTo(List.of(List.of("/k")));
+        second.select(Optional.of(Key.of("/k")));
+        second.type(Bytes.of("mine, longer"));
+        other.unsubscribe();
+        EditorViewModel third = join(drafts);
+        third.select(Optional.of(Key.of("/k")));
+        assertThat(third.stateProperty().get().typed()).contains(Bytes.of("mine, longer"));
+        third.save();
+        open("one");
+        assertThat(restored).as("the file is gone with the draft").hasSize(2);
+        assertThat(errors).isEmpty();
+    }
+
+    private EditState elsewhere() {
+        return new EditState.Viewing(keys.node("/k").orElseThrow(), EditState.ViewNote.DRAFT_ELSEWHERE);
+    }
+
+    private EditorViewModel join(Drafts drafts) {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        drafts.join("one", editor, listener);
+        return editor;
+    }
+
+    private static long draftFiles(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return 0;
+        }
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(file -> file.toString().endsWith(".draft")).count();
+        }
+    }
+
+    private void type(EditorViewModel editor, String key, String text) {
+        if (keys.node(key).isEmpty()) {
+            keys.put(key, "old");
+        }
+        editor.select(Optional.of(Key.of(key)));
+        editor.edit();
+        editor.type(Bytes.of(text));
+    }
+
+    /** Simulates a restart of the app. */
+    private EditorViewModel open(String clusterId) {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        new Drafts(home, background).join(clusterId, editor, listener);
+        return editor;
+    }
+}

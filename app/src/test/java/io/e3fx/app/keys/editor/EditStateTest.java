@@ -1,0 +1,317 @@
+package io.e3fx.app.keys.editor;
+
+import static io.e3fx.app.keys.tree.KeyNodes.directory;
+import static io.e3fx.app.keys.tree.KeyNodes.expiring;
+import static io.e3fx.app.keys.tree.KeyNodes.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.editor.EditState.Editing;
+import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.keys.editor.EditState.Note;
+import io.e3fx.app.keys.editor.EditState.ViewNote;
+import io.e3fx.app.keys.editor.EditState.Theirs;
+import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.WriteOutcome;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EditStateTest {
+
+    private static final KeyNode BASE = key("/k", "old", 5);
+    private static final KeyNode NEWER = key("/k", "theirs", 8);
+    private static final Theirs SAME = new Theirs.Same();
+    private static final Note NONE = new Note.None();
+    private static final EtcdException PROBLEM = new ClientException(Reason.UNREACHABLE, "nobody");
+    private static final Input LEASED_CONFLICT = conflict(
+            new KeyNode(NEWER.key(), NEWER.value(), false, Optional.empty(), Optional.empty(), List.of(), 7, 1, 42, 2));
+    private static final Input UNANSWERED =
+            new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
+
+    private final EditState viewing = EditState.initial()
+            .next(new Input.Selected(Optional.of(Key.of("/k"))))
+            .next(new Input.Read(BASE));
+    private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
+    private final EditState saving = typed.next(new Input.Save());
+
+    @Test
+    void hidesValueWhenPermissionIsRevokedButNotWhenUnreachable() {
+        EditState viewing = new EditState.Viewing(BASE);
+        EtcdException denied = new RejectedException(EtcdError.of(Reason.PERMISSION_DENIED, 401, "permission denied"));
+        assertThat(viewing.next(new Input.NotRead(BASE.key(), denied)))
+                .isEqualTo(new EditState.Unreadable(BASE.key(), denied));
+        assertThat(viewing.next(new Input.NotRead(BASE.key(), new ClientException(Reason.UNREACHABLE, ""))))
+                .isEqualTo(viewing);
+    }
+
+    @Test
+    void loadsAndShowsSelectedKey() {
+        assertThat(viewing).isEqualTo(new EditState.Viewing(BASE));
+    }
+
+    @Test
+    void ignoresResponseForAnotherKey() {
+        assertThat(viewing.next(new Input.Read(key("/other", "x", 9)))).isEqualTo(viewing);
+        assertThat(viewing.next(new Input.NotFound(Key.of("/other")))).isEqualTo(viewing);
+    }
+
+    @Test
+    void ignoresTypingBeforeEditingBegins() {
+        assertThat(viewing.next(new Input.Typed(Bytes.of("x")))).isEqualTo(viewing);
+    }
+
+    @Test
+    void doesNotEditDirectory() {
+        EditState shown = new EditState.Viewing(directory("/k", 5));
+        assertThat(shown.next(new Input.Begin())).isEqualTo(shown);
+    }
+
+    @Test
+    void doesNotSaveUnchangedDraft() {
+        EditState unchanged = viewing.next(new Input.Begin());
+        assertThat(unchanged.next(new Input.Save())).isEqualTo(unchanged);
+    }
+
+    @Test
+    void showsSavedValue() {
+        KeyNode saved = key("/k", "mine", 6);
+        assertThat(saving.next(applied(saved))).isEqualTo(new EditState.Viewing(saved));
+    }
+
+    @Test
+    void showsNewerChangeThatArrivedBeforeSaveResponse() {
+        EditState overtaken = saving.next(new Input.ServerChanged(NEWER));
+        assertThat(overtaken.next(applied(key("/k", "mine", 6)))).isEqualTo(new EditState.Viewing(NEWER));
+    }
+
+    @Test
+    void conflictShowsServerValueAndKeepsDraft() {
+        EditState comparing = saving.next(LEASED_CONFLICT);
+        assertThat(comparing).isEqualTo(new EditState.Comparing(BASE, Bytes.of("mine")));
+        assertThat(comparing.next(new Input.Read(NEWER)))
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Changed(NEWER), new Note.Conflict()));
+    }
+
+    @Test
+    void conflictWithRemovalKeepsDraft() {
+        assertThat(saving.next(LEASED_CONFLICT).next(new Input.NotFound(Key.of("/k"))))
+                .isEqualTo(new Editing(
+                        BASE, Bytes.of("mine"), new Theirs.Removed(0, Removal.UNKNOWN), new Note.Conflict()));
+    }
+
+    @Test
+    void keepMineRebasesOnServerRevision() {
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
+        assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));
+    }
+
+    @Test
+    void takeTheirsShowsServerValue() {
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
+        assertThat(conflict.next(new Input.TakeTheirs())).isEqualTo(new EditState.Viewing(NEWER));
+    }
+
+    @Test
+    void detectsAppliedSaveAfterLostResponse() {
+        KeyNode done = key("/k", "mine", 6);
+        EditState resolving = saving.next(UNANSWERED);
+        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, ViewNote.SAVED_AFTER_ALL));
+    }
+
+    @Test
+    void reportsUnknownOutcomeIfSaveIsNotVisible() {
+        EditState resolving = saving.next(UNANSWERED);
+        assertThat(resolving.next(new Input.Read(BASE)))
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
+        assertThat(resolving.next(new Input.NotRead(Key.of("/k"), PROBLEM)))
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
+    }
+
+    @Test
+    void failedSaveKeepsDraft() {
+        assertThat(saving.next(new Input.Written(new WriteOutcome.Rejected(PROBLEM))))
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Failed(PROBLEM)));
+    }
+
+    @Test
+    void concurrentChangeKeepsDraft() {
+        EditState changed = typed.next(new Input.ServerChanged(NEWER));
+        assertThat(changed).isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Changed(NEWER), NONE));
+        assertThat(changed.next(new Input.Typed(Bytes.of("mine 2"))).typed()).contains(Bytes.of("mine 2"));
+    }
+
+    @Test
+    void laggingMemberCausesNoConflict() {
+        assertThat(typed.next(new Input.Read(key("/k", "older", 4)))).isEqualTo(typed);
+        assertThat(typed.next(new Input.Read(key("/k", "old", 4)))).isEqualTo(typed);
+    }
+
+    @Test
+    void concurrentRemovalKeepsDraft() {
+        EditState removed = typed.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+        assertThat(removed)
+                .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
+        assertThat(removed.next(new Input.Save())).isEqualTo(removed);
+        assertThat(removed.next(new Input.Revert())).isEqualTo(new EditState.Gone(Key.of("/k"), Removal.DELETED));
+    }
+
+    @Test
+    void showsNewestValueWhileViewing() {
+        assertThat(viewing.next(new Input.ServerChanged(NEWER))).isEqualTo(new EditState.Viewing(NEWER));
+        assertThat(viewing.next(new Input.ServerChanged(key("/k", "older", 4)))).isEqualTo(viewing);
+        assertThat(viewing.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED)))
+                .isEqualTo(new EditState.Gone(Key.of("/k"), Removal.DELETED));
+    }
+
+    @Test
+    void warnsBeforeSavingReplacementCharacters() {
+        EditState lossy = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("a\uFFFD\uFFFD")));
+        assertThat(lossy.next(new Input.SaveAnyway())).isEqualTo(lossy);
+        EditState warned = lossy.next(new Input.Save());
+        assertThat(warned)
+                .isEqualTo(new Editing(
+                        BASE, Bytes.of("a\uFFFD\uFFFD"), SAME, new Note.Warned(new ValueWarning.LostBytes(2))));
+        assertThat(warned.next(new Input.Save())).isEqualTo(warned);
+        assertThat(warned.next(new Input.SaveAnyway()))
+                .isEqualTo(new EditState.Saving(BASE, Bytes.of("a\uFFFD\uFFFD"), SAME));
+    }
+
+    @Test
+    void warnsBeforeSavingInvalidJson() {
+        KeyNode json = key("/k", "{\"a\": 1}", 5);
+        EditState warned = new EditState.Viewing(json)
+                .next(new Input.Begin())
+                .next(new Input.Typed(Bytes.of("{\"a\": 1")))
+                .next(new Input.Save());
+        assertThat(warned)
+                .isInstanceOfSatisfying(
+                        Editing.class, editing -> assertThat(editing.note()).isInstanceOf(Note.Warned.class));
+        assertThat(warned.next(new Input.SaveAnyway()))
+                .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 1"), SAME));
+        assertThat(warned.next(new Input.Typed(Bytes.of("{\"a\": 2}"))).next(new Input.Save()))
+                .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 2}"), SAME));
+    }
+
+    @Test
+    void typingClearsWarning() {
+        EditState warned = viewing.next(new Input.Begin())
+                .next(new Input.Typed(Bytes.of("\uFFFD")))
+                .next(new Input.Save());
+        assertThat(warned.next(new Input.Typed(Bytes.of("\uFFFD2"))))
+                .isEqualTo(new Editing(BASE, Bytes.of("\uFFFD2"), SAME, NONE));
+        assertThat(warned.next(new Input.Typed(Bytes.of("mine"))).next(new Input.Save()))
+                .isEqualTo(saving);
+    }
+
+    @Test
+    void warnsBeforeRecreatingKeyWithReplacementCharacters() {
+        EditState removed = viewing.next(new Input.Begin())
+                .next(new Input.Typed(Bytes.of("\uFFFD")))
+                .next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+        EditState warned = removed.next(new Input.Recreate());
+        assertThat(warned)
+                .isEqualTo(new Editing(
+                        BASE,
+                        Bytes.of("\uFFFD"),
+                        new Theirs.Removed(9, Removal.DELETED),
+                        new Note.Warned(new ValueWarning.LostBytes(1))));
+        assertThat(warned.next(new Input.SaveAnyway())).isEqualTo(new EditState.Saving(BASE, Bytes.of("\uFFFD"), SAME));
+    }
+
+    @Test
+    void showsRecreatedKey() {
+        assertThat(new EditState.Gone(Key.of("/k"), Removal.UNKNOWN).next(new Input.ServerChanged(NEWER)))
+                .isEqualTo(new EditState.Viewing(NEWER));
+    }
+
+    @Test
+    void ttlOnlyChangeIsNotAConflict() {
+        KeyNode renewed = expiring("/k", "old", 8, Instant.EPOCH);
+        assertThat(typed.next(new Input.ServerChanged(renewed)))
+                .isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
+        assertThat(typed.next(new Input.Read(renewed))).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
+    }
+
+    @Test
+    void saveCanBeRetriedAfterConcurrentTtlRenewal() {
+        KeyNode renewed = key("/k", "old", 8);
+        EditState rejected = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
+        assertThat(rejected).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
+        assertThat(rejected.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
+    }
+
+    @Test
+    void conflictClearsWhenServerValueIsReverted() {
+        KeyNode back = key("/k", "old", 9);
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
+        assertThat(conflict.next(new Input.ServerChanged(back)))
+                .isEqualTo(new Editing(back, Bytes.of("mine"), SAME, new Note.Renewed()));
+    }
+
+    @Test
+    void skipsSaveIfServerHasSameValue() {
+        KeyNode same = key("/k", "mine", 8);
+        EditState shown = new EditState.Viewing(same, ViewNote.ALREADY_SO);
+        assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
+                .isEqualTo(shown);
+        assertThat(saving.next(LEASED_CONFLICT).next(new Input.Read(same))).isEqualTo(shown);
+    }
+
+    @Test
+    void savesMergeResultAgainstMergedRevision() {
+        EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
+        EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
+        assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
+        assertThat(merged.next(new Input.Save())).isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
+    }
+
+    @Test
+    void changeDuringMergeRemainsAConflict() {
+        KeyNode newest = key("/k", "newest", 9);
+        EditState conflict = typed.next(new Input.ServerChanged(NEWER));
+        assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged(Bytes.of("both"), NEWER)))
+                .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(newest), NONE));
+        KeyNode back = key("/k", "old", 9);
+        assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged(Bytes.of("both"), NEWER)))
+                .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(back), NONE));
+        assertThat(conflict.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED))
+                        .next(new Input.Merged(Bytes.of("both"), NEWER)))
+                .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Removed(9, Removal.DELETED), NONE));
+    }
+
+    @Test
+    void conflictWithoutLeaseGivesSameStateAsRead() {
+        EditState comparing = saving.next(LEASED_CONFLICT);
+        for (KeyNode current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
+            assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));
+        }
+        assertThat(saving.next(new Input.Written(new WriteOutcome.Conflict(BASE.key(), Optional.empty()))))
+                .isEqualTo(comparing.next(new Input.NotFound(BASE.key())));
+    }
+
+    @Test
+    void conflictOlderThanWatchEventNeedsRead() {
+        assertThat(saving.next(new Input.ServerChanged(key("/k", "newest", 9))).next(conflict(NEWER)))
+                .isInstanceOf(EditState.Comparing.class);
+    }
+
+    private static Input applied(KeyNode node) {
+        return new Input.Written(new WriteOutcome.Applied(new Event(Action.SET, node, Optional.empty())));
+    }
+
+    private static Input conflict(KeyNode current) {
+        return new Input.Written(new WriteOutcome.Conflict(current.key(), Optional.of(current)));
+    }
+}

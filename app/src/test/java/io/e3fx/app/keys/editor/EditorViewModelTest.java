@@ -1,0 +1,314 @@
+package io.e3fx.app.keys.editor;
+
+import io.e3fx.app.keys.drafts.Draft;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class EditorViewModelTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final EditorViewModel editor = new EditorViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), kit.clock());
+
+    @ParameterizedTest
+    @EnumSource
+    void saveReplacesValue(ApiVersion api) {
+        keys.use(api);
+        keys.put("/k", "old");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("new"));
+        editor.save();
+        assertThat(keys.value("/k")).contains("new");
+        assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
+    }
+
+    @Test
+    void doesNotReadKnownDirectory() {
+        KeyNode directory = KeyNodes.directory("/large", 3);
+        EditorViewModel knowing = new EditorViewModel(
+                keys,
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                kit.clock(),
+                key -> Optional.of(directory).filter(known -> known.key().equals(key)));
+        knowing.select(Optional.of(Key.of("/large")));
+        assertThat(knowing.stateProperty().get().shown()).contains(directory);
+        knowing.select(Optional.of(Key.of("/k")));
+        assertThat(keys.takeReads()).containsExactly("/k");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void doesNotOverwriteConcurrentChange(ApiVersion api) {
+        keys.use(api);
+        keys.put("/k", "old");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+        keys.put("/k", "theirs");
+        editor.save();
+        assertThat(keys.value("/k")).contains("theirs");
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
+        editor.keepMine();
+        editor.save();
+        assertThat(keys.value("/k")).contains("mine");
+    }
+
+    @Test
+    void restoredDraftDoesNotOverwriteOtherValueWithSameRevision() {
+        editor.restore(List.of(draftOfAnotherHistory()));
+        keys.put("/k", "theirs");
+        editor.select(Optional.of(Key.of("/k")));
+
+        editor.save();
+
+        assertThat(keys.takeWrites()).isEmpty();
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
+        editor.keepMine();
+        editor.save();
+        assertThat(keys.value("/k")).contains("mine");
+    }
+
+    @Test
+    void restoredDraftConflictsWithLowerRevision() {
+        editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
+        KeyNode now = keys.put("/k", "from the snapshot").node();
+
+        editor.select(Optional.of(Key.of("/k")));
+        editor.revert();
+
+        assertThat(editor.stateProperty().get()).isEqualTo(new EditState.Viewing(now));
+    }
+
+    private Draft draftOfAnotherHistory() {
+        return new Draft(new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsKeyAfterSaveWithUnknownOutcome(ApiVersion api) {
+        keys.use(api);
+        keys.put("/k", "old");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+        keys.traffic()
+                .beforeEach(SentRequest::isWrite, request -> request.member().disconnectClients());
+        keys.takeReads();
+        editor.save();
+        assertThat(editor.stateProperty().get())
+                .isInstanceOfSatisfying(
+                        EditState.Editing.class,
+                        editing -> assertThat(editing.note())
+                                .isInstanceOfSatisfying(
+                                        EditState.Note.Unknown.class,
+                                        unknown -> assertThat(unknown.details())
+                                                .contains(
+                                                        keys.member().endpoint().authority())));
+        assertThat(keys.takeReads()).containsExactly("/k");
+        assertThat(keys.value("/k")).contains("old");
+    }
+
+    @Test
+    void draftReturnsWithItsKey() {
+        keys.put("/k", "old");
+        keys.put("/other", "x");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+        editor.select(Optional.of(Key.of("/other")));
+        assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
+        editor.select(Optional.of(Key.of("/k")));
+        assertThat(editor.stateProperty().get()).isInstanceOfSatisfying(EditState.Editing.class, editing -> {
+            assertThat(editing.draft()).isEqualTo(Bytes.of("mine"));
+            assertThat(editing.theirs()).isInstanceOf(EditState.Theirs.Changed.class);
+        });
+    }
+
+    @Test
+    void warnsBeforeOverwritingLostBytes() {
+        keys.use(ApiVersion.V2);
+        keys.put("/k", "a\uFFFD");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("b\uFFFD"));
+        editor.save();
+        assertThat(keys.value("/k")).contains("a\uFFFD");
+        assertThat(editor.draftKeys()).isEqualTo(Set.of(Key.of("/k")));
+        editor.saveAnyway();
+        assertThat(keys.value("/k")).contains("b\uFFFD");
+        assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
+    }
+
+    @Test
+    void saveAfterWarningIsStillGuarded() {
+        keys.use(ApiVersion.V2);
+        keys.put("/k", "a\uFFFD");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("b\uFFFD"));
+        editor.save();
+        keys.put("/k", "theirs");
+        editor.saveAnyway();
+        assertThat(keys.value("/k")).contains("theirs");
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("b\uFFFD"));
+    }
+
+    @Test
+    void warnsBeforeRecreatingKeyWithLostBytes() {
+        keys.use(ApiVersion.V2);
+        keys.put("/k", "old");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("\uFFFD"));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        editor.recreate();
+        assertThat(keys.value("/k")).isEmpty();
+        editor.saveAnyway();
+        assertThat(keys.value("/k")).contains("\uFFFD");
+    }
+
+    @Test
+    void recreatesDeletedKeyFromDraft() {
+        keys.put("/k", "old");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        editor.recreate();
+        assertThat(keys.value("/k")).contains("mine");
+    }
+
+    @Test
+    void openKeyFollowsWatchAndIsShownWithoutLoading() {
+        keys.put("/k", "old");
+        keys.put("/other", "x");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.keepOpen(List.of(Key.of("/k"), Key.of("/other")));
+        editor.select(Optional.of(Key.of("/other")));
+        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "new"))));
+        List<EditState> states = new ArrayList<>();
+        editor.stateProperty().subscribe(now -> states.add(now));
+        states.clear();
+        editor.select(Optional.of(Key.of("/k")));
+        assertThat(states)
+                .first()
+                .isEqualTo(new EditState.Viewing(keys.node("/k").orElseThrow()));
+    }
+
+    @Test
+    void reloadsClosedKeyUnlessItHasADraft() {
+        keys.put("/k", "old");
+        keys.put("/d", "old");
+        keys.put("/other", "x");
+        editor.keepOpen(List.of(Key.of("/k"), Key.of("/d"), Key.of("/other")));
+        editor.select(Optional.of(Key.of("/d")));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+        editor.select(Optional.of(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/other")));
+        editor.keepOpen(List.of(Key.of("/other")));
+        List<EditState> states = new ArrayList<>();
+        editor.stateProperty().subscribe(now -> states.add(now));
+        states.clear();
+        editor.select(Optional.of(Key.of("/k")));
+        assertThat(states).first().isEqualTo(new EditState.Loading(Key.of("/k")));
+        editor.select(Optional.of(Key.of("/d")));
+        assertThat(editor.stateProperty().get().typed()).contains(Bytes.of("mine"));
+    }
+
+    @Test
+    void saveAfterMergeIsGuardedByMergedRevision() {
+        keys.put("/k", "a\nb\nc\n");
+        editor.select(Optional.of(Key.of("/k")));
+        editor.edit();
+        editor.type(Bytes.of("mine\nb\nc\n"));
+        keys.put("/k", "a\nb\ntheirs\n");
+        editor.save();
+        editor.useMerged(Bytes.of("mine\nb\ntheirs\n"), keys.node("/k").orElseThrow());
+        editor.save();
+        assertThat(keys.value("/k")).contains("mine\nb\ntheirs\n");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conflictNeedsNoRead(ApiVersion api) {
+        keys.use(api);
+        draft("/k");
+        keys.put("/k", "theirs");
+        keys.takeReads();
+        editor.save();
+        assertThat(editing().theirs())
+                .isEqualTo(new EditState.Theirs.Changed(keys.node("/k").orElseThrow()));
+        assertThat(keys.takeReads()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conflictKeepsTtlOfOtherVersion(ApiVersion api) {
+        keys.use(api);
+        draft("/k");
+        keys.put("/k", "theirs", Duration.ofSeconds(60));
+        editor.save();
+        editor.takeTheirs();
+        assertThat(editor.stateProperty().get().shown().flatMap(KeyNode::expiration))
+                .isPresent();
+    }
+
+    @Test
+    void v2SaveNamesFirstMissingDirectory() {
+        keys.use(ApiVersion.V2);
+        draft("/d/k");
+        keys.deleteTree("/d");
+        editor.save();
+        assertThat(editing().note())
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.100", Key.of("/d"))));
+    }
+
+    @Test
+    void v2RecreateReportsExistingKey() {
+        keys.use(ApiVersion.V2);
+        draft("/k");
+        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        keys.put("/k", "theirs");
+        editor.recreate();
+        assertThat(editing().note())
+                .isEqualTo(new EditState.Note.GuardFailed(new ConflictText("problem.105", Key.of("/k"))));
+    }
+
+    private void draft(String key) {
+        keys.put(key, "old");
+        editor.select(Optional.of(Key.of(key)));
+        editor.edit();
+        editor.type(Bytes.of("mine"));
+    }
+
+    private EditState.Editing editing() {
+        return (EditState.Editing) editor.stateProperty().get();
+    }
+}

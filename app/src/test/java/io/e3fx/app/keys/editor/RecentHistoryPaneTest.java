@@ -1,0 +1,77 @@
+package io.e3fx.app.keys.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.history.FakeVersions;
+import io.e3fx.client.transport.Scheduler;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import javafx.application.Platform;
+import javafx.scene.Scene;
+import javafx.scene.control.Label;
+import javafx.scene.layout.StackPane;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+import org.testfx.util.WaitForAsyncUtils;
+
+@ExtendWith(FxExtension.class)
+class RecentHistoryPaneTest {
+
+    private final FakeVersions past = new FakeVersions(0);
+    private final Deque<Runnable> work = new ConcurrentLinkedDeque<>();
+    private final StackPane tab = new StackPane();
+    private RecentHistoryPane pane;
+
+    @Start
+    void start(Stage stage) {
+        pane = new RecentHistoryPane(
+                past,
+                new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
+                Texts.load(),
+                () -> {});
+        tab.getChildren().add(pane);
+        stage.setScene(new Scene(new StackPane(tab), 300, 400));
+        stage.show();
+    }
+
+    @Test
+    void readsOnlyLastSelectedKey(FxRobot robot) {
+        robot.interact(() -> {
+            for (int i = 1; i <= 50; i++) {
+                pane.show(past.version("/" + i, 3));
+            }
+        });
+        work.forEach(Runnable::run);
+        WaitForAsyncUtils.waitForFxEvents();
+        assertThat(past.reads()).containsExactly("/50@29", "/50@19");
+        assertThat(robot.lookup(".value-preview").queryAllAs(Label.class))
+                .extracting(Label::getText)
+                .containsExactly("value3", "value2", "value1");
+    }
+
+    @Test
+    void defersReadWhileHidden(FxRobot robot) {
+        robot.interact(() -> {
+            tab.setVisible(false);
+            pane.show(past.version("/invisible", 2));
+        });
+        work.forEach(Runnable::run);
+        robot.interact(() -> {
+            tab.getChildren().clear();
+            tab.setVisible(true);
+            pane.show(past.version("/detached", 2));
+        });
+        work.forEach(Runnable::run);
+        assertThat(past.reads()).isEmpty();
+        robot.interact(() -> tab.getChildren().add(pane));
+        work.forEach(Runnable::run);
+        assertThat(past.reads()).containsExactly("/detached@19");
+    }
+}

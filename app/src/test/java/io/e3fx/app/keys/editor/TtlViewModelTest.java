@@ -1,0 +1,166 @@
+package io.e3fx.app.keys.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.editor.TtlViewModel.Notice;
+import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.v2.ConflictText;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class TtlViewModelTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final AtomicInteger reads = new AtomicInteger();
+    private final List<Runnable> unconfirmed = new ArrayList<>();
+    private final TtlViewModel model = new TtlViewModel(
+            keys,
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            kit.clock(),
+            reads::incrementAndGet,
+            (_, change) -> unconfirmed.add(change));
+
+    @ParameterizedTest
+    @EnumSource
+    void setsTtlWithCompareAndSwap(ApiVersion api) {
+        keys.use(api);
+        KeyNode node = show("/k", Ttl.NONE);
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
+        assertThat(last())
+                .isEqualTo(new Write.Put(
+                        Key.of("/k"), Bytes.of("v"), new Ttl.Seconds(60), Guard.modRevision(node.modRevision())));
+        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.Ok());
+    }
+
+    @Test
+    void quietChangeSendsNoValue() {
+        keys.use(ApiVersion.V2);
+        KeyNode node = show("/k", new Ttl.Seconds(60));
+        kit.clock().advance(Duration.ofSeconds(20));
+        model.extend(Duration.ofSeconds(30), Notice.QUIET);
+        assertThat(last())
+                .isEqualTo(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(70), Guard.modRevision(node.modRevision())));
+    }
+
+    @Test
+    void removesTtlWithCompareAndSwap() {
+        keys.use(ApiVersion.V2);
+        KeyNode node = show("/k", new Ttl.Seconds(60));
+        model.remove();
+        assertThat(last())
+                .isEqualTo(new Write.Put(Key.of("/k"), Bytes.of("v"), Ttl.NONE, Guard.modRevision(node.modRevision())));
+    }
+
+    @Test
+    void directoryTtlIsNotGuarded() {
+        keys.use(ApiVersion.V2);
+        keys.mkdir("/d");
+        model.show(keys.node("/d").orElseThrow());
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
+        assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
+        model.set(Duration.ofSeconds(5), Notice.QUIET);
+        assertThat(last()).isEqualTo(new Write.SetTtl(Key.of("/d"), new Ttl.Seconds(5), Guard.NONE));
+        model.remove();
+        assertThat(last()).isEqualTo(new DirectoryWrite.Update(Key.of("/d"), Ttl.NONE));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsConflictAndReloads(ApiVersion api) {
+        keys.use(api);
+        show("/k", Ttl.NONE);
+        keys.put("/k", "theirs");
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
+        assertThat(model.outcomeProperty().get())
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        wrong -> assertThat(wrong.result()).isInstanceOf(WriteOutcome.Conflict.class));
+        assertThat(reads).hasValue(1);
+        assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsMissingKeyAsNotFoundOnlyInV2(ApiVersion api) {
+        keys.use(api);
+        show("/k", Ttl.NONE);
+        keys.delete("/k");
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
+        assertThat(model.outcomeProperty().get())
+                .isEqualTo(new Outcome.Failed(
+                        new WriteOutcome.Conflict(Key.of("/k"), Optional.empty()),
+                        Optional.of(new ConflictText("problem.100", Key.of("/k")))
+                                .filter(_ -> api == ApiVersion.V2)));
+    }
+
+    @Test
+    void doesNotResendValueWithLostBytes() {
+        keys.use(ApiVersion.V2);
+        keys.put("/k", "\uFFFD");
+        model.show(keys.node("/k").orElseThrow());
+        model.set(Duration.ofSeconds(60), Notice.NOTIFY);
+        assertThat(model.outcomeProperty().get()).isEqualTo(new Outcome.LostBytes());
+        model.remove();
+        assertThat(keys.takeWrites()).isEmpty();
+        model.set(Duration.ofSeconds(60), Notice.QUIET);
+        assertThat(last()).isInstanceOf(Write.SetTtl.class);
+    }
+
+    @Test
+    void doesNotExtendPermanentKey() {
+        show("/k", Ttl.NONE);
+        keys.takeWrites();
+        model.extend(Duration.ofMinutes(1), Notice.QUIET);
+        assertThat(keys.takeWrites()).isEmpty();
+    }
+
+    @Test
+    void extendsLeasedKeyFromLastRenewalAfterConfirmation() {
+        show("/k", new Ttl.Seconds(60));
+        keys.takeWrites();
+        model.renewed(kit.clock().instant().plusSeconds(120));
+        kit.clock().advance(Duration.ofSeconds(20));
+        model.extend(Duration.ofSeconds(60), Notice.QUIET);
+        model.set(Duration.ofSeconds(60), Notice.QUIET);
+        model.attachTo(8);
+        model.remove();
+        assertThat(keys.takeWrites()).isEmpty();
+        assertThat(unconfirmed).hasSize(4);
+        unconfirmed.getFirst().run();
+        assertThat(((Write.SetTtl) last()).ttl()).isEqualTo(new Ttl.Seconds(160));
+    }
+
+    private KeyNode show(String key, Ttl ttl) {
+        keys.write(Write.create(Key.of(key), Bytes.of("v"), ttl));
+        KeyNode node = keys.node(key).orElseThrow();
+        model.show(node);
+        return node;
+    }
+
+    private Write last() {
+        return keys.takeWrites().getLast();
+    }
+}

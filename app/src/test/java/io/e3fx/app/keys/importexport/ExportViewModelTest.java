@@ -1,0 +1,168 @@
+package io.e3fx.app.keys.importexport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.importexport.ExportViewModel.State;
+import io.e3fx.app.keys.importexport.ExportViewModel.Written;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.history.UnsupportedKeys;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.v2.DirectoryWalk;
+import io.e3fx.testkit.TestKit;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The preview of an export, and the file that it writes. */
+class ExportViewModelTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private ExportViewModel model = model(keys);
+
+    @TempDir
+    Path home;
+
+    private ExportViewModel model(KeyAccess source) {
+        return new ExportViewModel(
+                source, '/', new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
+    }
+
+    private State.Ready ready() {
+        assertThat(model.stateProperty().get()).isInstanceOf(State.Ready.class);
+        return (State.Ready) model.stateProperty().get();
+    }
+
+    private Written write(Path place) {
+        List<Written> results = new ArrayList<>();
+        model.write(place, results::add);
+        return results.getFirst();
+    }
+
+    @Test
+    void namesAreRelativeToDirectory() throws Exception {
+        keys.use(ApiVersion.V2);
+        model = model(keys);
+        keys.put("/app/db/host", "h");
+        keys.put("/app/port", "1");
+        keys.mkdir("/app/empty");
+        model.formatProperty().set(FileFormat.ENV);
+        model.read(List.of(Key.of("/app")));
+        assertThat(ready().beginning()).isEqualTo("port=1\ndb_host=h\n");
+        assertThat(ready().losses().names())
+                .isEqualTo(Map.of(
+                        Loss.RENAMED, List.of("db/host \u2192 db_host"),
+                        Loss.EMPTY_DIRECTORY, List.of("/app/empty")));
+        Path file = Files.writeString(home.resolve("app.env"), "before");
+        assertThat(write(file)).isEqualTo(new Written.Done(file));
+        assertThat(file).hasContent("port=1\ndb_host=h\n");
+        assertThat(home.toFile().list()).containsExactly("app.env");
+    }
+
+    @Test
+    void namesAreRelativeToCommonParent() {
+        keys.put("/app/a/x", "1");
+        keys.put("/app/b", "2");
+        model.formatProperty().set(FileFormat.FLAT_JSON);
+        model.read(List.of(Key.of("/app/a"), Key.of("/app/b")));
+        assertThat(ready().beginning()).contains("\"a/x\": \"1\"", "\"b\": \"2\"");
+        model.formatProperty().set(FileFormat.ETCDCTL);
+        assertThat(ready().beginning()).as("/app/b in base64").contains("L2FwcC9i");
+    }
+
+    @Test
+    void theDefaultFormatKeepsEveryKey() {
+        keys.put("/app/a", "1");
+        assertDefault(FileFormat.NESTED_JSON, 1);
+        keys.put("/app/binary", Bytes.of(new byte[] {(byte) 0xff}));
+        assertDefault(FileFormat.CSV, 2);
+        keys.put("/app/nul\0name", "1");
+        assertDefault(FileFormat.ETCDCTL, 3);
+
+        model.formatProperty().set(FileFormat.NESTED_JSON);
+        assertThat(model.formatProperty().get()).isEqualTo(FileFormat.NESTED_JSON);
+        assertThat(ready().losses().count(Loss.BYTES)).isEqualTo(2);
+    }
+
+    private void assertDefault(FileFormat format, int keyCount) {
+        model.read(List.of(Key.of("/app")));
+        assertThat(model.formatProperty().get()).isEqualTo(format);
+        assertThat(ready().keyCount()).isEqualTo(keyCount);
+    }
+
+    @Test
+    void doesNotOverwriteFolder() throws Exception {
+        keys.put("/app/in/a", "1");
+        model.formatProperty().set(FileFormat.FOLDER);
+        model.read(List.of(Key.ROOT));
+        Path folder = home.resolve("keys");
+        assertThat(write(folder)).isEqualTo(new Written.Done(folder));
+        assertThat(folder.resolve("app/in/a")).hasContent("1");
+        assertThat(write(folder)).isInstanceOf(Written.Exists.class);
+    }
+
+    @Test
+    void exportsWithoutKeyLimitAndReportsProgress() throws Exception {
+        int count = FileLimits.MAX_KEYS + 2000;
+        keys.putMany(count, i -> "/app/a/" + i, "");
+        List<State> states = new ArrayList<>();
+        model.stateProperty().subscribe(state -> states.add(state));
+        model.formatProperty().set(FileFormat.ENV);
+        model.read(List.of(Key.of("/app")));
+        assertThat(ready().losses().count(Loss.RENAMED)).isEqualTo(count);
+        assertThat(ready().losses().names().get(Loss.RENAMED)).hasSize(Losses.MAX_NAMES);
+        Path file = home.resolve("app.env");
+        assertThat(write(file)).isEqualTo(new Written.Done(file));
+        assertThat(Files.readAllLines(file)).hasSize(count).doesNotHaveDuplicates();
+        assertThat(states).contains(new State.Reading(1000), new State.Writing(1000, count));
+    }
+
+    @Test
+    void writesKeysOnceAfterFailover() {
+        keys.use(ApiVersion.V2);
+        keys.put("/app/a", "1");
+        KeyAccess listingTwice = new UnsupportedKeys() {
+            @Override
+            public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+                var _ = keys.list(directory, listing);
+                return keys.list(directory, listing);
+            }
+
+            @Override
+            public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+                return new DirectoryWalk(this).read(scan, sink);
+            }
+        };
+        ExportViewModel retried = model(listingTwice);
+        retried.formatProperty().set(FileFormat.ENV);
+        retried.read(List.of(Key.of("/app")));
+        assertThat(retried.stateProperty().get())
+                .isEqualTo(new State.Ready(1, OptionalLong.empty(), Losses.NONE, "a=1\n"));
+    }
+
+    @Test
+    void aMissingKeyIsReported() {
+        model.read(List.of(Key.of("/none")));
+        assertThat(model.stateProperty().get()).isInstanceOf(State.ReadFailed.class);
+    }
+}

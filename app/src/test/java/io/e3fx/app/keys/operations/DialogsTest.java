@@ -1,0 +1,154 @@
+package io.e3fx.app.keys.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.Theme;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.testkit.TestKit;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+@ExtendWith(FxExtension.class)
+class DialogsTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final Texts texts = Texts.load();
+    private final PageContext context = new PageContext(
+            background,
+            texts,
+            new FailureMessages(texts::get),
+            kit.environment(),
+            new Drafts(Path.of("target", "drafts"), background),
+            new ValueChoices());
+    private Stage stage;
+
+    @Start
+    void start(Stage shown) {
+        stage = shown;
+        stage.setScene(new Scene(new Label("behind"), 800, 600));
+        new Theme(Settings.Appearance.LIGHT).applyTo(stage.getScene());
+        stage.show();
+    }
+
+    @Test
+    void tabGoesFromTheValueToTheNextField(FxRobot robot) {
+        robot.interact(() -> new NewNodeDialog(
+                        stage,
+                        NewNodeDialog.Kind.KEY,
+                        new NewNodeDialog.Place(Key.ROOT, keys.access()),
+                        keys,
+                        context,
+                        _ -> {})
+                .show());
+        robot.clickOn("#new-value").write("a").push(KeyCode.TAB);
+        assertThat(robot.lookup("#new-value").queryAs(TextArea.class).getText()).isEqualTo("a");
+        assertThat(robot.lookup("#new-from-file").query().isFocused()).isTrue();
+        robot.push(KeyCode.SHIFT, KeyCode.TAB);
+        assertThat(robot.lookup("#new-value").query().isFocused()).isTrue();
+    }
+
+    @Test
+    void createsInOrderKeyWithGeneratedName(FxRobot robot) {
+        keys.use(ApiVersion.V2);
+        List<String> made = new ArrayList<>();
+        robot.interact(() -> new NewNodeDialog(
+                        stage,
+                        NewNodeDialog.Kind.IN_ORDER,
+                        new NewNodeDialog.Place(Key.of("/queue"), keys.access()),
+                        keys,
+                        context,
+                        key -> made.add(key.toString()))
+                .show());
+        robot.clickOn("#new-value").write("job").push(KeyCode.SHORTCUT, KeyCode.ENTER);
+        assertThat(made).singleElement().asString().matches("/queue/\\d+");
+        assertThat(keys.value(made.getFirst())).contains("job");
+    }
+
+    @Test
+    void deleteButtonShowsFullKeyCount(FxRobot robot) {
+        keys.putMany(5000, number -> "/d/" + number, "1");
+        KeyNode directory = keys.node("/d").orElseThrow();
+        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
+        assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 5,000 keys");
+        robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
+    }
+
+    @Test
+    void warnsThatLargeDirectoryDeleteIsAllOrNothing(FxRobot robot) {
+        keys.putMany(10_001, number -> "/d/" + number, "1");
+        KeyNode directory = keys.node("/d").orElseThrow();
+        var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
+        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, actions).show());
+        assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
+                .contains("10,001 keys", "nothing in that directory is deleted");
+    }
+
+    @Test
+    void deleteIsNeitherFocusedNorDefaultAfterCounting(FxRobot robot) {
+        keys.put("/d/a", "1");
+        KeyNode directory = keys.node("/d").orElseThrow();
+        robot.interact(() -> new DeleteDialog(stage, List.of(directory), keys, context, new Nothing()).show());
+        Button delete = robot.lookup("#dialog-action").queryButton();
+        assertThat(delete.getText()).isEqualTo("Delete 1 key");
+        assertThat(delete.isDefaultButton()).isFalse();
+        assertThat(delete.getScene().getFocusOwner().getId()).isEqualTo("dialog-cancel");
+    }
+
+    @Test
+    void deleteButtonCountsSelectedKeys(FxRobot robot) {
+        keys.put("/a", "1");
+        keys.put("/b", "1");
+        List<KeyNode> both =
+                List.of(keys.node("/a").orElseThrow(), keys.node("/b").orElseThrow());
+        robot.interact(() -> new DeleteDialog(stage, both, keys, context, new Nothing()).show());
+        assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 2 keys");
+    }
+
+    private record Nothing(OptionalLong current) implements DeleteDialog.Actions {
+        Nothing() {
+            this(OptionalLong.empty());
+        }
+
+        @Override
+        public void deleted(KeyNode key) {}
+
+        @Override
+        public OptionalLong revision() {
+            return current;
+        }
+
+        @Override
+        public void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted) {}
+    }
+}

@@ -1,0 +1,13 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.OneMember;
+import java.io.IOException;
+import java.nio.file.Path;
+
+class OurOperationsIT extends OperationsIT {
+
+    @Override
+    OneMember startMember(Path folder) throws IOException {
+        return OneMember.ofOurs(folder);
+    }
+}

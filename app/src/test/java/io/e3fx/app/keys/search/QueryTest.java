@@ -1,0 +1,134 @@
+package io.e3fx.app.keys.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.format.kubernetes.Samples;
+import io.e3fx.app.keys.search.Query.Place;
+import io.e3fx.app.keys.search.SearchInput.Change;
+import io.e3fx.app.keys.search.SearchInput.Choices;
+import io.e3fx.app.keys.search.SearchInput.Lifetime;
+import io.e3fx.app.keys.search.SearchInput.Size;
+import io.e3fx.app.ui.text.TimedPattern.Case;
+import io.e3fx.app.ui.text.TimedPattern.Kind;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class QueryTest {
+
+    private static KeyNode key(String key, String value) {
+        return node(key, Optional.of(value), Optional.empty(), 7);
+    }
+
+    private static KeyNode directory(String key) {
+        return node(key, Optional.empty(), Optional.empty(), 7);
+    }
+
+    private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modRevision) {
+        return new KeyNode(
+                Key.of(key),
+                value.map(Bytes::of),
+                value.isEmpty(),
+                ttl.map(Instant.EPOCH::plus),
+                ttl,
+                List.of(),
+                modRevision,
+                1);
+    }
+
+    private static Query words(String words, Place place) {
+        return new SearchInput(Key.ROOT, words, Case.IGNORED, Kind.WORDS, place, Choices.ANY).query('/', 0);
+    }
+
+    private static Query expression(String words, Place place) {
+        return new SearchInput(Key.ROOT, words, Case.EXACT, Kind.EXPRESSION, place, Choices.ANY).query('/', 0);
+    }
+
+    private static Query choices(Lifetime lifetime, Size size, Change change) {
+        Choices choices = new Choices(lifetime, size, change);
+        return new SearchInput(Key.ROOT, "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
+    }
+
+    private static Optional<String> excerpt(Query query, KeyNode node) {
+        return query.hit(node).map(Hit::excerpt);
+    }
+
+    @Test
+    void nameMatchExcludesDescendants() {
+        Query config = words("CONFIG", Place.NAMES);
+        assertThat(config.hit(directory("/app/config"))).isPresent();
+        assertThat(config.hit(key("/app/config/url", "config"))).isEmpty();
+        assertThat(words("config/u", Place.NAMES).hit(key("/app/config/url", "")))
+                .isPresent();
+        assertThat(expression("^/app/.*l$", Place.NAMES).hit(key("/app/config/url", "")))
+                .isPresent();
+        assertThat(expression("CONFIG", Place.NAMES).hit(directory("/app/config")))
+                .isEmpty();
+    }
+
+    @Test
+    void excerptShowsMatchingPartOfValue() {
+        Query port = words("port", Place.NAMES_AND_VALUES);
+        assertThat(excerpt(port, key("/db", "host=a\nport=5432\nuser=b"))).contains("\u2026 port=5432 user=b");
+        assertThat(excerpt(port, key("/db", "x".repeat(500) + "port=1")))
+                .contains("\u2026 " + "x".repeat(30) + "port=1");
+        assertThat(excerpt(port, key("/port", "5432\n"))).contains("5432");
+        assertThat(port.hit(key("/db", "5432"))).isEmpty();
+        assertThat(words("port", Place.VALUES).hit(key("/port", "5432"))).isEmpty();
+        assertThat(words("port", Place.NAMES).hit(key("/db", "port"))).isEmpty();
+    }
+
+    @Test
+    void appliesSelectedFilters() {
+        KeyNode soon = node("/a", Optional.of("v"), Optional.of(Duration.ofMinutes(5)), 50);
+        KeyNode stays = key("/b", "x".repeat(1024));
+        Query timed = choices(Lifetime.LIMITED, Size.ANY, Change.ANY);
+        assertThat(timed.hit(soon)).isPresent();
+        assertThat(timed.hit(stays)).isEmpty();
+        assertThat(choices(Lifetime.MINUTE, Size.ANY, Change.ANY).hit(soon)).isEmpty();
+        assertThat(choices(Lifetime.HOUR, Size.ANY, Change.ANY).hit(soon)).isPresent();
+        assertThat(choices(Lifetime.HOUR, Size.ANY, Change.ANY).wantsValues())
+                .as("etcd 3.7 omits leases from keys-only ranges")
+                .isTrue();
+        Query large = choices(Lifetime.ANY, Size.KIB_1, Change.ANY);
+        assertThat(large.wantsValues()).isTrue();
+        assertThat(large.hit(soon)).isEmpty();
+        assertThat(large.hit(stays)).isPresent();
+        assertThat(large.hit(directory("/d"))).isEmpty();
+        Query changed = choices(Lifetime.ANY, Size.ANY, Change.SINCE_OPENED);
+        assertThat(changed.hit(node("/c", Optional.of(""), Optional.empty(), 100)))
+                .isEmpty();
+        assertThat(changed.hit(node("/c", Optional.of(""), Optional.empty(), 101)))
+                .isPresent();
+    }
+
+    @Test
+    void regexTimeoutReportsKey() {
+        Query slow = expression("(a|a)*\\1c", Place.VALUES);
+        assertThatThrownBy(() -> slow.hit(key("/slow", "a".repeat(60) + "b")))
+                .isInstanceOf(Query.TooSlowException.class)
+                .hasMessage("/slow");
+    }
+
+    @Test
+    void kubernetesObjectsAreSearchedAsDecodedAndMaskedText() {
+        KeyNode secret = new KeyNode(
+                Key.of("/s"),
+                Optional.of(Samples.secret("hunter2")),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                7,
+                1);
+
+        assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
+        assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();
+    }
+}

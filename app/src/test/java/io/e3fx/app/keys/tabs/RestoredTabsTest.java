@@ -1,0 +1,76 @@
+package io.e3fx.app.keys.tabs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
+import io.e3fx.testkit.TestKit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RestoredTabsTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
+    private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
+    private final RestoredTabs returning = new RestoredTabs(
+            tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), Key.ROOT);
+    private OpenTabs remembered = OpenTabs.none();
+
+    @BeforeEach
+    void fill() {
+        access.put("/a", "1");
+        access.put("/d/one", "1");
+        access.put("/d/two", "2");
+        tabs.show(Key.ROOT);
+    }
+
+    @Test
+    void restoresTabsOfExistingKeys() {
+        open(List.of("/a", "/gone", "/d"), "/d");
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d")));
+        assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d"));
+        assertThat(remembered).isEqualTo(new OpenTabs(List.of(Key.of("/a"), Key.of("/d")), Optional.of(Key.of("/d"))));
+    }
+
+    @Test
+    void showsRootIfActiveKeyIsMissing() {
+        open(List.of("/a", "/gone"), "/gone");
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.ROOT));
+        assertThat(tabs.tabsProperty().get().shown()).contains(Key.ROOT);
+    }
+
+    @Test
+    void keepsTabThatUserSelectedMeanwhile() {
+        tabs.show(Key.of("/d/two"));
+        open(List.of("/a", "/d/two"), "/a");
+        assertThat(tabs.paths()).isEqualTo(List.of(Key.of("/a"), Key.of("/d/two")));
+        assertThat(tabs.tabsProperty().get().shown()).contains(Key.of("/d/two"));
+    }
+
+    @Test
+    void storesOnlyPinnedTabsUntilClosed() {
+        open(List.of(), "");
+        tabs.open(Key.of("/a"));
+        tabs.show(Key.of("/d"));
+        assertThat(remembered).isEqualTo(new OpenTabs(List.of(Key.of("/a")), Optional.empty()));
+        returning.close();
+        tabs.close(_ -> true);
+        assertThat(remembered.paths()).containsExactly(Key.of("/a"));
+    }
+
+    private void open(List<String> paths, String shown) {
+        returning.open(
+                new OpenTabs(paths.stream().map(Key::of).toList(), Optional.of(Key.of(shown))),
+                now -> remembered = now);
+    }
+}

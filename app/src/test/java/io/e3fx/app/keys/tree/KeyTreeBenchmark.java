@@ -1,0 +1,309 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.keys.browser.DirectoryView;
+import io.e3fx.app.keys.browser.KeyTreeView;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.StallMeter;
+import io.e3fx.app.Stalls;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.history.UnsupportedKeys;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.HBox;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+import org.testfx.util.WaitForAsyncUtils;
+
+/**
+ * Measures the key tree with directories of 100,000 and 1,000,000 keys, and with 1,000 events per second. Listings are
+ * generated on the fly, so that only the tree is measured.
+ */
+@ExtendWith(FxExtension.class)
+class KeyTreeBenchmark {
+
+    private static final int EVENTS_PER_SECOND = 1_000;
+    private static final Duration STORM = Duration.ofSeconds(10);
+    private static final int LOADING_GOAL_MILLIS = 300;
+    private static final int GOAL_MILLIS = 100;
+
+    private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
+    private final FxMailbox mailbox = FxMailbox.onPulse();
+    private final GeneratedKeys keys = new GeneratedKeys();
+    private final KeyTreeViewModel model =
+            new KeyTreeViewModel(keys, new Background(executor, mailbox), Object::toString);
+    private long lastIndex = 10_000_000;
+    private KeyTreeView view;
+    private DirectoryView table;
+
+    @Start
+    void start(Stage stage) {
+        view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
+        table = new DirectoryView(
+                model,
+                new NoActions(),
+                new SimpleObjectProperty<>(ColumnWidths.defaults()),
+                Texts.load(),
+                Scheduler.SYSTEM);
+        stage.setScene(new Scene(new HBox(view, table), 900, 800));
+        stage.show();
+    }
+
+    @AfterEach
+    void end(FxRobot robot) {
+        robot.interact(view::close);
+        robot.interact(table::close);
+        executor.shutdownNow();
+    }
+
+    @Test
+    void directoryOf100000Keys(FxRobot robot) throws Exception {
+        measure(robot, 100_000);
+    }
+
+    @Test
+    void directoryOf1000000Keys(FxRobot robot) throws Exception {
+        measure(robot, 1_000_000);
+    }
+
+    @Test
+    void thousandOpenDirectoriesOf1000Keys(FxRobot robot) throws Exception {
+        measure(robot, 1_000, 1_000);
+    }
+
+    /** Large v3 listings have no values. */
+    @Test
+    void tenOpenV3DirectoriesOf10000Keys(FxRobot robot) throws Exception {
+        keys.hasValues = false;
+        measure(robot, 10, 10_000);
+    }
+
+    private void measure(FxRobot robot, int directories, int count) throws Exception {
+        keys.count = count;
+        keys.directories = directories;
+        int lines = 1 + directories + directories * count;
+        robot.interact(() -> model.open(Key.ROOT));
+        await("the root", () -> model.linesProperty().get().size() == 1 + directories);
+        StallMeter meter = StallMeter.start();
+        long startedAt = System.nanoTime();
+        for (int number = 0; number < directories; number += 10) {
+            List<String> some = IntStream.range(number, number + 10)
+                    .mapToObj(KeyTreeBenchmark::directory)
+                    .toList();
+            robot.interact(() -> some.stream().map(Key::of).forEach(model::open));
+        }
+        await("all directories", () -> model.linesProperty().get().size() == lines);
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
+        Stalls loading = meter.stop();
+        print("%,d directories of %,d keys, read in %.1f s".formatted(directories, count, seconds), loading);
+        Stalls moving = moving(robot, "/");
+        meter = StallMeter.start();
+        robot.interact(() -> model.closeAll(Key.ROOT));
+        robot.interact(() -> model.openLoaded(Key.ROOT));
+        Stalls folding = meter.stop();
+        print("closing and opening them all", folding);
+        meter = StallMeter.start();
+        storm(directory(directories / 2), count);
+        Stalls storm = meter.stop();
+        print(EVENTS_PER_SECOND + " events each second in one of them", storm);
+        assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
+        assertGoal(moving, folding, storm);
+    }
+
+    private void measure(FxRobot robot, int count) throws Exception {
+        keys.count = count;
+        robot.interact(() -> model.open(Key.ROOT));
+        await("the root", () -> model.linesProperty().get().size() == 2);
+        long before = StallMeter.usedBytes();
+        StallMeter meter = StallMeter.start();
+        long startedAt = System.nanoTime();
+        robot.interact(() -> model.open(Key.of("/big")));
+        await("the directory", () -> model.linesProperty().get().size() == 2 + count);
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
+        Stalls loading = meter.stop();
+        print("%,d keys in one directory, read in %.1f s".formatted(count, seconds), loading);
+        System.out.printf("  memory of it: %.1f MiB%n", (StallMeter.usedBytes() - before) / 1048576.0);
+
+        Stalls moving = moving(robot, "/big");
+
+        meter = StallMeter.start();
+        storm("/big", count);
+        Stalls storm = meter.stop();
+        print(EVENTS_PER_SECOND + " events each second in it", storm);
+
+        meter = StallMeter.start();
+        robot.interact(() -> model.filterProperty().set("k000042"));
+        await("the filter", () -> model.linesProperty().get().size() < 20);
+        robot.interact(() -> model.filterProperty().set(""));
+        Stalls filtering = meter.stop();
+        print("filtering it", filtering);
+
+        Stalls selecting = selecting(robot);
+        meter = StallMeter.start();
+        robot.interact(() -> table.show(Key.of("/big")));
+        robot.interact(() -> table.table().requestFocus());
+        robot.push(KeyCode.END).push(KeyCode.PAGE_UP).push(KeyCode.HOME);
+        Stalls tabling = meter.stop();
+        print("its table", tabling);
+        meter = StallMeter.start();
+        storm("/big", count);
+        Stalls tableStorm = meter.stop();
+        print("the events again, with the table in sight", tableStorm);
+        assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
+        assertGoal(moving, storm, filtering, selecting, tabling, tableStorm);
+    }
+
+    private Stalls moving(FxRobot robot, String from) {
+        StallMeter meter = StallMeter.start();
+        robot.interact(() -> view.control().requestFocus());
+        robot.interact(() -> model.select(Optional.of(Key.of(from))));
+        robot.push(KeyCode.END).push(KeyCode.HOME).push(KeyCode.END);
+        for (int pages = 0; pages < 20; pages++) {
+            robot.push(KeyCode.PAGE_UP);
+        }
+        Stalls moving = meter.stop();
+        print("moving: End, Home, pages", moving);
+        return moving;
+    }
+
+    /** Selects as many keys as possible and immediately queries the selection, as the menu does. */
+    private Stalls selecting(FxRobot robot) {
+        StallMeter meter = StallMeter.start();
+        robot.push(KeyCode.SHORTCUT, KeyCode.A);
+        robot.interact(model::selectedKeys);
+        robot.push(KeyCode.HOME).push(KeyCode.DOWN).push(KeyCode.DOWN);
+        robot.push(KeyCode.SHIFT, KeyCode.END);
+        robot.interact(model::selectedKeys);
+        robot.push(KeyCode.HOME);
+        Stalls selecting = meter.stop();
+        print("choosing all in it", selecting);
+        return selecting;
+    }
+
+    private static void assertGoal(Stalls... measured) {
+        assertThat(List.of(measured)).allMatch(stalls -> stalls.longest().toMillis() < GOAL_MILLIS);
+    }
+
+    /** Nine in ten events update a key; the rest create or delete one. */
+    private void storm(String directory, int count) {
+        FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, model::accept);
+        long startedAt = System.nanoTime();
+        int events = (int) (STORM.toSeconds() * EVENTS_PER_SECOND);
+        for (int number = 0; number < events; number++) {
+            LockSupport.parkNanos(startedAt + number * 1_000_000_000L / EVENTS_PER_SECOND - System.nanoTime());
+            long modRevision = ++lastIndex;
+            int place = (int) (number * 7919L % count);
+            updates.add(new WatchUpdate.Changed(
+                    switch (number % 20) {
+                        case 0 -> KeyNodes.set(KeyNodes.key(name(directory, place) + "n", "v", modRevision));
+                        case 10 ->
+                            KeyNodes.removal(
+                                    io.e3fx.client.kv.Action.DELETE, name(directory, place), false, modRevision);
+                        default -> KeyNodes.set(KeyNodes.key(name(directory, place), "v" + number, modRevision));
+                    }));
+        }
+    }
+
+    private static String name(String directory, int number) {
+        return "%s/k%07d".formatted(directory, number);
+    }
+
+    private static String directory(int number) {
+        return "/d%04d".formatted(number);
+    }
+
+    private static void await(String what, BooleanSupplier condition) throws Exception {
+        WaitForAsyncUtils.waitFor(120, TimeUnit.SECONDS, condition::getAsBoolean);
+    }
+
+    private static void print(String what, Stalls stalls) {
+        System.out.printf("%s: %s%n", what, stalls.text());
+        if (stalls.longest().toMillis() > GOAL_MILLIS) {
+            System.out.println(stalls.cause());
+        }
+    }
+
+    /** Generates one or more directories of {@code count} keys each. */
+    private static final class GeneratedKeys extends UnsupportedKeys {
+        private volatile int count;
+        private volatile int directories;
+        private volatile boolean hasValues = true;
+
+        @Override
+        public Lookup list(Key directory, Listing listing) {
+            listing.begin();
+            if (directory.equals(Key.ROOT)) {
+                children().forEach(listing::child);
+            } else {
+                for (int number = 0; number < count; number++) {
+                    KeyNode key = KeyNodes.key(
+                            name(directory.toString(), number), "value " + number + " of a key", number + 1);
+                    listing.child(hasValues ? key : withoutValue(key));
+                    listing.received(number * 120L);
+                }
+            }
+            return new Lookup(Optional.of(KeyNodes.directory(directory.toString(), 1)), 1);
+        }
+
+        private static KeyNode withoutValue(KeyNode key) {
+            return new KeyNode(
+                    key.key(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    key.modRevision(),
+                    key.createRevision());
+        }
+
+        private Stream<KeyNode> children() {
+            return directories == 0
+                    ? Stream.of(KeyNodes.directory("/big", 1))
+                    : IntStream.range(0, directories).mapToObj(number -> KeyNodes.directory(directory(number), 1));
+        }
+
+        @Override
+        public List<KeyNode> readAll(List<Key> keys) {
+            return List.of();
+        }
+    }
+
+    private static final class NoActions implements DirectoryView.Actions {
+        @Override
+        public void open(Key path) {}
+
+        @Override
+        public void newKey(Key directory) {}
+
+        @Override
+        public void newDirectory(Key directory) {}
+
+        @Override
+        public void delete(Key directory) {}
+    }
+}

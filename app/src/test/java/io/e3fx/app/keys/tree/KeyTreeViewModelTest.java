@@ -1,0 +1,401 @@
+package io.e3fx.app.keys.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestKit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class KeyTreeViewModelTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final KeyTreeViewModel model = new KeyTreeViewModel(
+            keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), Object::toString);
+
+    @Test
+    void readsDirectoryOnlyWhenFirstOpened() {
+        keys.put("/d/a", "1");
+        model.open(Key.ROOT);
+        assertThat(keys.takeReads()).containsExactly("/");
+        model.open(Key.of("/d"));
+        model.close(Key.of("/d"));
+        model.open(Key.of("/d"));
+        assertThat(keys.takeReads()).containsExactly("/d");
+        assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
+        assertThat(countOf("/d")).hasValue(1);
+    }
+
+    @Test
+    void subtreeShowsAndReadsNothingOutside() {
+        keys.put("/app/d/a", "1");
+        keys.put("/other", "2");
+        KeyTreeViewModel app = treeOf("/app");
+        app.open(Key.of("/app"));
+        app.reveal(Key.of("/app/d/a"));
+        app.reveal(Key.of("/other"));
+        assertThat(keys.takeReads()).containsExactly("/app", "/app/d");
+        assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a");
+        assertThat(app.isDirectory(Key.of("/app"))).isTrue();
+        assertThat(app.isDirectory(Key.ROOT)).as("perhaps not to be read").isFalse();
+        assertThat(app.linesProperty().get().indexOf(KeyNodes.line("/other"))).isNegative();
+        app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/d/b", "3"))));
+        assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a", "/app/d/b");
+        app.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(keys.takeReads()).containsExactlyInAnyOrder("/app", "/app/d");
+    }
+
+    @Test
+    void subtreeFollowsCreationAndDeletionOfItsRoot() {
+        keys.use(ApiVersion.V2);
+        KeyTreeViewModel app = treeOf("/app");
+        app.open(Key.of("/app"));
+        assertThat(lines(app)).hasSize(2);
+        app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/a", "1"))));
+        assertThat(lines(app)).containsExactly("/app", "/app/a");
+        app.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/app"))));
+        assertThat(lines(app)).hasSize(2).startsWith("/app").doesNotContain("/app/a");
+        app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/b", "1"))));
+        assertThat(lines(app)).containsExactly("/app", "/app/b");
+    }
+
+    private KeyTreeViewModel treeOf(String top) {
+        return new KeyTreeViewModel(
+                Key.of(top),
+                true,
+                keys,
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                Object::toString);
+    }
+
+    @Test
+    void eventsAreShownWithoutReading() {
+        model.open(Key.ROOT);
+        keys.takeReads();
+        model.accept(
+                List.of(new WatchUpdate.Changed(keys.put("/a", "1")), new WatchUpdate.Changed(keys.put("/b", "2"))));
+        assertThat(lines(model)).containsExactly("/", "/a", "/b");
+        assertThat(keys.takeReads()).isEmpty();
+    }
+
+    @Test
+    void gapReloadsDirectoriesAndKeepsExpansionAndSelection() {
+        keys.put("/d/e/a", "1");
+        model.reveal(Key.of("/d/e/a"));
+        keys.takeReads();
+        keys.put("/d/e/b", "2");
+        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(keys.takeReads()).containsExactlyInAnyOrder("/", "/d", "/d/e");
+        assertThat(model.isOpen(Key.of("/d/e"))).isTrue();
+        assertThat(model.selectedProperty().get()).contains(Key.of("/d/e/a"));
+        assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/a", "/d/e/b");
+    }
+
+    @Test
+    void becomesCurrentAfterGapOnlyWhenAllDirectoriesAreReloaded() {
+        keys.put("/d/a", "1");
+        model.open(Key.ROOT);
+        model.open(Key.of("/d"));
+        List<Freshness> states = new ArrayList<>();
+        model.freshnessProperty().subscribe((_, now) -> states.add(now));
+
+        keys.traffic().refuseNext(SentRequest::isRead);
+        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(states).doesNotContain(Freshness.CURRENT).endsWith(Freshness.OUTDATED);
+
+        keys.takeReads();
+        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        assertThat(keys.takeReads()).as("only the one that failed").hasSize(1);
+        assertThat(states).endsWith(Freshness.CURRENT);
+    }
+
+    @Test
+    void reportsReloadingUntilResponseArrives() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
+        slow.open(Key.ROOT);
+        responses.remove().run();
+        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
+        responses.remove().run();
+        assertThat(slow.freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
+    }
+
+    @Test
+    void gapDuringReadRestartsIt() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
+        keys.put("/a", "1");
+        slow.open(Key.ROOT);
+        keys.put("/b", "2");
+        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        responses.remove().run();
+        assertThat(lines(slow)).containsExactly("/", "///remark");
+        responses.remove().run();
+        assertThat(lines(slow)).containsExactly("/", "/a", "/b");
+        assertThat(responses).isEmpty();
+    }
+
+    @Test
+    void gapDuringFirstReadOfSubdirectoryRestartsIt() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
+        keys.put("/d/a", "1");
+        slow.open(Key.ROOT);
+        responses.remove().run();
+        slow.open(Key.of("/d"));
+        keys.put("/d/b", "2");
+        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        while (!responses.isEmpty()) {
+            responses.remove().run();
+        }
+        assertThat(lines(slow)).containsExactly("/", "/d", "/d/a", "/d/b");
+    }
+
+    @Test
+    void deletedDirectoryIsClosed() {
+        keys.use(ApiVersion.V2);
+        keys.put("/d/a", "1");
+        model.open(Key.ROOT);
+        model.open(Key.of("/d"));
+        model.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/d"))));
+        assertThat(model.isOpen(Key.of("/d"))).isFalse();
+    }
+
+    @Test
+    void showsPlaceholderWhenFilterMatchesNothing() {
+        keys.put("/a", "1");
+        model.open(Key.ROOT);
+        model.filterProperty().set("zzz");
+        assertThat(model.linesProperty().get().get(1).row())
+                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.FILTERED));
+        assertThat(model.selectedProperty().get()).isEqualTo(Optional.empty());
+    }
+
+    @Test
+    void filterReportsUnloadedDirectories() {
+        keys.put("/closed/wanted", "1");
+        model.open(Key.ROOT);
+        model.filterProperty().set("want");
+        assertThat(model.linesProperty().get().get(1).row())
+                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.FILTERED_SO_FAR));
+        model.ensureLoaded(Key.of("/closed"));
+        assertThat(lines(model)).contains("/closed/wanted");
+    }
+
+    @Test
+    void filterExpandsPathsToMatchesTemporarily() {
+        keys.put("/d/e/Wanted", "1");
+        keys.put("/d/other", "1");
+        model.reveal(Key.of("/d/e/Wanted"));
+        model.closeAll(Key.of("/d"));
+        assertThat(lines(model)).containsExactly("/", "/d");
+        model.filterProperty().set("want");
+        assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/Wanted");
+        model.accept(List.of(new WatchUpdate.Changed(keys.put("/d/wanted too", "2"))));
+        assertThat(lines(model)).contains("/d/wanted too");
+        model.filterProperty().set("");
+        assertThat(lines(model)).containsExactly("/", "/d");
+    }
+
+    @Test
+    void matchingDirectoryShowsAllContents() {
+        keys.put("/wanted/e/a", "1");
+        keys.put("/other", "1");
+        model.reveal(Key.of("/wanted/e/a"));
+        model.filterProperty().set("want");
+        assertThat(lines(model)).containsExactly("/", "/wanted", "/wanted/e", "/wanted/e/a");
+    }
+
+    @Test
+    void readCanBeCancelledAndRetried() {
+        Deque<Runnable> responses = new ArrayDeque<>();
+        KeyTreeViewModel slow = slowModel(responses);
+        keys.put("/a", "1");
+        slow.open(Key.ROOT);
+        assertThat(slow.cancel(Key.ROOT)).isTrue();
+        responses.remove().run();
+        assertThat(slow.linesProperty().get().get(1).row())
+                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.CANCELLED));
+        slow.retry(slow.linesProperty().get().get(1).row());
+        responses.remove().run();
+        assertThat(lines(slow)).containsExactly("/", "/a");
+        assertThat(slow.cancel(Key.ROOT)).isFalse();
+    }
+
+    @Test
+    void revealedHiddenKeySurvivesReload() {
+        keys.use(ApiVersion.V2);
+        keys.put("/d/_hidden", "1");
+        keys.put("/d/a", "1");
+        model.reveal(Key.of("/d/_hidden"));
+        assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
+        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
+        keys.delete("/d/_hidden");
+        model.tick(kit.clock().instant());
+        assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
+    }
+
+    @Test
+    void underscoreKeyIsOrdinaryInV3() {
+        List<Runnable> reads = new ArrayList<>();
+        Background background = new Background(reads::add, new FxMailbox(kit.clock(), Runnable::run));
+        KeyTreeViewModel plain = new KeyTreeViewModel(Key.ROOT, false, keys, background, Object::toString);
+        keys.put("/a", "1");
+        plain.reveal(Key.of("/_gone"));
+        reads.removeFirst().run();
+        plain.accept(List.of(new WatchUpdate.Changed(keys.put("/_gone", "1"))));
+        plain.tick(kit.clock().instant());
+        assertThat(lines(plain)).contains("/_gone");
+        assertThat(reads).isEmpty();
+
+        keys.delete("/_gone");
+        plain.reload(Key.ROOT);
+        reads.removeFirst().run();
+        assertThat(lines(plain)).containsExactly("/", "/a");
+    }
+
+    @Test
+    void rereadsOverdueKeyWithoutEvent() {
+        keys.use(ApiVersion.V2);
+        Duration ttl = Duration.ofSeconds(5);
+        Instant end = kit.clock().instant().plus(ttl);
+        model.open(Key.ROOT);
+        model.accept(List.of(
+                new WatchUpdate.Changed(keys.put("/gone", "v", ttl)),
+                new WatchUpdate.Changed(keys.put("/refreshed", "v", ttl))));
+        keys.put("/refreshed", "v");
+        kit.clock().advance(ttl.plusSeconds(1));
+        model.tick(end.plusSeconds(1));
+        assertThat(lines(model)).containsExactly("/", "/gone", "/refreshed");
+        model.tick(end.plusSeconds(3));
+        assertThat(lines(model)).containsExactly("/", "/refreshed");
+        assertThat(model.treeProperty()
+                        .get()
+                        .entry(Key.of("/refreshed"))
+                        .orElseThrow()
+                        .expiration())
+                .isEmpty();
+    }
+
+    @Test
+    void rereadsRefreshedKeyWheneverOverdue() {
+        keys.use(ApiVersion.V2);
+        keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
+        model.open(Key.ROOT);
+        for (int end = 10; end <= 20; end += 5) {
+            keys.write(new Write.SetTtl(Key.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
+            model.tick(kit.clock().instant().plusSeconds(end - 2));
+            assertThat(model.treeProperty()
+                            .get()
+                            .entry(Key.of("/kept"))
+                            .orElseThrow()
+                            .expiration())
+                    .contains(kit.clock().instant().plusSeconds(end));
+        }
+    }
+
+    @Test
+    void silentChangeDoesNotHideEarlierEvents() {
+        keys.use(ApiVersion.V2);
+        keys.put("/a", "1");
+        model.open(Key.ROOT);
+        WatchUpdate before = new WatchUpdate.Changed(keys.put("/b", "2"));
+        model.acceptSilent(keys.put("/_mine", "3"));
+        assertThat(lines(model)).containsExactly("/", "/_mine", "/a");
+        model.accept(List.of(before));
+        assertThat(lines(model)).containsExactly("/", "/_mine", "/a", "/b");
+        model.acceptSilent(keys.delete("/_mine"));
+        assertThat(lines(model)).containsExactly("/", "/a", "/b");
+    }
+
+    @Test
+    void rangeSelectionFollowsVisibleLines() {
+        keys.put("/a", "1");
+        keys.put("/b", "1");
+        keys.put("/c", "1");
+        model.open(Key.ROOT);
+        model.selectLine(KeyNodes.line("/a"), KeyTreeViewModel.SelectMode.ONLY);
+        model.selectLine(KeyNodes.line("/c"), KeyTreeViewModel.SelectMode.EXTEND);
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/b"), Key.of("/c"));
+        assertThat(model.selectedProperty().get()).contains(Key.of("/c"));
+        model.selectLine(KeyNodes.line("/b"), KeyTreeViewModel.SelectMode.TOGGLE);
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/a"), Key.of("/c"));
+        model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/c"));
+        model.selectSiblings();
+        assertThat(model.selectedKeys()).containsExactly(Key.of("/b"), Key.of("/c"));
+    }
+
+    @Test
+    void limitsSelectionAndCountsRemainder() {
+        keys.putMany(Selection.MAX_KEYS + 1, i -> "/d/k%05d".formatted(i), "v");
+        model.open(Key.ROOT);
+        model.open(Key.of("/d"));
+        model.selectLine(KeyNodes.line("/d/k00000"), KeyTreeViewModel.SelectMode.ONLY);
+        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS - 1)), KeyTreeViewModel.SelectMode.EXTEND);
+        assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
+        assertThat(model.selectionProperty().get().omittedCount()).isZero();
+        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), KeyTreeViewModel.SelectMode.EXTEND);
+        assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS);
+        assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
+        model.selectSiblings();
+        assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
+        model.selectLine(KeyNodes.line(last(Selection.MAX_KEYS)), KeyTreeViewModel.SelectMode.TOGGLE);
+        assertThat(model.selectionProperty().get().omittedCount()).isEqualTo(1);
+        model.selectLine(KeyNodes.line("/d/k00000"), KeyTreeViewModel.SelectMode.TOGGLE);
+        assertThat(model.selectedKeys()).hasSize(Selection.MAX_KEYS - 1);
+        assertThat(model.selectionProperty().get().omittedCount()).isZero();
+    }
+
+    private static String last(int place) {
+        return "/d/k%05d".formatted(place);
+    }
+
+    private static List<String> lines(KeyTreeViewModel model) {
+        TreeLines lines = model.linesProperty().get();
+        return IntStream.range(0, lines.size())
+                .mapToObj(place -> {
+                    assertThat(lines.indexOf(lines.get(place).id())).isEqualTo(place);
+                    return KeyNodes.text(lines.get(place).id());
+                })
+                .toList();
+    }
+
+    private OptionalInt countOf(String directory) {
+        TreeLines lines = model.linesProperty().get();
+        return ((TreeRow.Node)
+                        lines.get(lines.indexOf(KeyNodes.line(directory))).row())
+                .count();
+    }
+
+    /** Returns a model that reads immediately, but queues the responses for the test to deliver. */
+    private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
+        return new KeyTreeViewModel(
+                keys, new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)), Object::toString);
+    }
+}

@@ -1,0 +1,232 @@
+package io.e3fx.app.keys.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.session.history.UnsupportedKeys;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the requests that are sent for visible rows. */
+class RowPreviewsTest {
+
+    private static final int SCREEN = 40;
+    private static final long LISTED = 5;
+    private static final long TTL_SECONDS = 60;
+
+    private final List<List<Key>> valueRequests = new ArrayList<>();
+    private final List<Long> ttlRequests = new ArrayList<>();
+    private final Queue<Runnable> responses = new ArrayDeque<>();
+    private final Queue<Runnable> paused = new ArrayDeque<>();
+    private final List<Key> directories = new ArrayList<>();
+    private final RowPreviews previews = new RowPreviews(
+            new TreeSource(new Cluster()),
+            new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            paused::add,
+            entry -> directories.add(entry.key()));
+    private Function<Key, KeyNode> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
+    private List<TreeEntry> rows = List.of();
+    private Instant now = Instant.EPOCH;
+    private boolean isDown;
+
+    @BeforeEach
+    void addViewport() {
+        previews.add(new RowPreviews.Viewport(() -> rows.stream(), this::shown));
+    }
+
+    @Test
+    void loadsScreenOnceWithThreeRequestsPlusOnePerLease() {
+        show(listed(0, i -> i % 3));
+        settle();
+        assertThat(shown()).allMatch(row -> row.valuePreview().equals("of " + row.key()));
+        assertThat(shown()).allMatch(row -> row.expiration().isPresent() == (row.lease() != 0));
+        tick();
+        show(listed(0, i -> i % 3));
+        settle();
+        assertThat(valueRequests).extracting(List::size).containsExactly(16, 16, 8);
+        assertThat(ttlRequests).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void rowsThatScrollByAreNotLoaded() {
+        show(listed(0, _ -> 0));
+        paused.remove().run();
+        for (int first = 100; first <= 1_000_000; first *= 10) {
+            show(listed(first, _ -> 0));
+        }
+        assertThat(responses).as("requests in flight").hasSize(1);
+        assertThat(paused).hasSize(1);
+        settle();
+        assertThat(valueRequests.subList(1, valueRequests.size()).stream().flatMap(List::stream))
+                .containsExactlyElementsOf(rows.stream().map(TreeEntry::key).toList());
+    }
+
+    @Test
+    void largeValuesAreReadOneAtATime() {
+        String large = "x".repeat(1_500_000);
+        stored = key -> node(key, Optional.of(large), LISTED, 0);
+        show(listed(0, _ -> 0).subList(0, RowPreviews.MAX_KEYS_PER_REQUEST + 2));
+        settle();
+        assertThat(valueRequests).extracting(List::size).containsExactly(RowPreviews.MAX_KEYS_PER_REQUEST, 1, 1);
+    }
+
+    @Test
+    void lateResponseDoesNotReplaceEvent() {
+        Key key = Key.of("/0");
+        show(listed(0, _ -> 0).subList(0, 1));
+        paused.remove().run();
+        show(List.of(TreeEntry.of(node(key, Optional.of("new"), LISTED + 1, 0))));
+        settle();
+        assertThat(shown()).extracting(TreeEntry::valuePreview).containsExactly("new");
+        show(List.of(TreeEntry.of(node(key, Optional.empty(), LISTED + 1, 0))));
+        settle();
+        assertThat(shown())
+                .as("the value of another revision")
+                .extracting(TreeEntry::valuePreview)
+                .containsExactly("");
+        assertThat(valueRequests).hasSize(2);
+    }
+
+    @Test
+    void limitsTtlRequestRateForLeasedPuts() {
+        int seconds = 30;
+        for (int put = 1; put <= 100 * seconds; put++) {
+            show(List.of(TreeEntry.of(node(Key.of("/a"), Optional.of("v"), put, put))));
+            settle();
+            if (put % 100 == 0) {
+                tick();
+            }
+        }
+        assertThat(valueRequests).isEmpty();
+        assertThat(ttlRequests)
+                .hasSizeLessThanOrEqualTo(LeaseExpirations.MAX_BURST + seconds * LeaseExpirations.READS_PER_TICK);
+        assertThat(shown().getFirst().expiration()).isPresent();
+    }
+
+    @Test
+    void rereadsKeptAliveLeaseWhileVisible() {
+        show(listed(0, _ -> 7));
+        settle();
+        for (int i = 0; i < TTL_SECONDS; i++) {
+            tick();
+        }
+        assertThat(shown()).allMatch(row -> row.expiration().equals(Optional.of(now.plusSeconds(TTL_SECONDS))));
+        show(List.of());
+        now = now.plusSeconds(TTL_SECONDS);
+        tick();
+        assertThat(ttlRequests).containsExactly(7L, 7L);
+    }
+
+    @Test
+    void retriesFailedRequestsAfterDelay() {
+        isDown = true;
+        show(listed(0, _ -> 7));
+        settle();
+        tick();
+        assertThat(valueRequests).hasSize(1);
+        assertThat(ttlRequests).hasSize(1);
+        isDown = false;
+        for (int i = 0; i < 4; i++) {
+            tick();
+        }
+        assertThat(shown()).noneMatch(row -> row.valuePreview().isEmpty() || row.hasUnknownTtl());
+    }
+
+    @Test
+    void refreshDropsInFlightResponse() {
+        show(listed(0, _ -> 0).subList(0, 1));
+        paused.remove().run();
+        previews.invalidateAll();
+        settle();
+        assertThat(valueRequests).hasSize(2);
+    }
+
+    @Test
+    void reportsDirectoryMarker() {
+        stored = key -> node(key, Optional.of(KeyNode.DIRECTORY_MARKER.text()), LISTED, 0);
+        show(listed(0, _ -> 0).subList(0, 1));
+        paused.remove().run();
+        responses.remove().run();
+        assertThat(directories).contains(Key.of("/0"));
+    }
+
+    /** etcd 3.7 omits the lease from a keys-only range. */
+    @Test
+    void takesTheLeaseFromTheValueIfTheListingOmitsIt() {
+        stored = key -> node(key, Optional.of("v"), LISTED, 7);
+        show(listed(0, _ -> 0).subList(0, 1));
+        settle();
+        assertThat(shown().getFirst().lease()).isEqualTo(7);
+        assertThat(shown().getFirst().expiration()).contains(now.plusSeconds(TTL_SECONDS));
+    }
+
+    private static List<TreeEntry> listed(int first, IntToLongFunction lease) {
+        return IntStream.range(first, first + SCREEN)
+                .mapToObj(i -> TreeEntry.of(node(Key.of("/" + i), Optional.empty(), LISTED, lease.applyAsLong(i))))
+                .toList();
+    }
+
+    private static KeyNode node(Key key, Optional<String> value, long revision, long lease) {
+        return new KeyNode(
+                key, value.map(Bytes::of), false, Optional.empty(), Optional.empty(), List.of(), revision, 1, lease, 1);
+    }
+
+    private void show(List<TreeEntry> entries) {
+        rows = entries;
+        shown();
+    }
+
+    private List<TreeEntry> shown() {
+        return rows.stream().map(previews::complete).toList();
+    }
+
+    private void tick() {
+        now = now.plusSeconds(1);
+        previews.tick(now);
+        settle();
+    }
+
+    private void settle() {
+        while (!responses.isEmpty() || !paused.isEmpty()) {
+            (responses.isEmpty() ? paused : responses).remove().run();
+        }
+    }
+
+    private final class Cluster extends UnsupportedKeys {
+        @Override
+        public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
+            valueRequests.add(keys);
+            return result(keys.stream().map(stored).toList());
+        }
+
+        @Override
+        public Optional<Instant> leaseExpiration(long lease) throws EtcdException {
+            ttlRequests.add(lease);
+            return result(Optional.of(now.plusSeconds(TTL_SECONDS)));
+        }
+
+        private <T> T result(T value) throws EtcdException {
+            if (isDown) {
+                throw new ClientException(Reason.UNREACHABLE, "down");
+            }
+            return value;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.e3fx.app.keys.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class TreeLinesTest {
+
+    private static final long SEED = 20261129;
+
+    @Test
+    void lineIndexesMatchTreeTraversal() {
+        Random random = new Random(SEED);
+        KeyTree tree = KeyTree.empty();
+        OpenDirectories open = new OpenDirectories();
+        open.add(Key.ROOT);
+        List<String> directories = new ArrayList<>(List.of("/"));
+        for (int number = 0; number < directories.size() && number < 60; number++) {
+            String directory = directories.get(number);
+            List<TreeEntry> children = new ArrayList<>();
+            int count = random.nextInt(4, 9);
+            for (int child = 0; child < count; child++) {
+                String path = Key.of(directory).child("c" + child).toString();
+                boolean isDirectory = random.nextInt(3) > 0;
+                children.add(
+                        isDirectory ? TreeEntry.directory(Key.of(path), 1) : TreeEntry.of(KeyNodes.key(path, "v", 1)));
+                if (isDirectory) {
+                    directories.add(path);
+                }
+            }
+            tree = tree.loaded(Key.of(directory), Children.of(children), 1);
+            if (random.nextInt(5) > 0) {
+                open.add(Key.of(directory));
+            }
+        }
+        KeyTree loaded = tree;
+        TreeLines lines =
+                TreeLines.of(tree, Key.ROOT, true, directory -> contents(loaded, directory.toString()), open::in);
+        List<String> expected = new ArrayList<>(List.of("/"));
+        walk(tree, open, "/", expected);
+        List<String> found = new ArrayList<>();
+        for (int place = 0; place < lines.size(); place++) {
+            found.add(KeyNodes.text(lines.get(place).id()));
+            assertThat(lines.indexOf(lines.get(place).id())).isEqualTo(place);
+        }
+        assertThat(found).isEqualTo(expected).hasSizeGreaterThan(20);
+        assertThat(lines.indexOf(KeyNodes.line("/nobody/knows"))).isNegative();
+    }
+
+    private static TreeLines.Contents contents(KeyTree tree, String directory) {
+        return tree.directory(Key.of(directory))
+                .map(loaded -> TreeLines.Contents.of(loaded.children()))
+                .orElseGet(() -> TreeLines.Contents.of(new TreeRow.Loading(Key.of(directory), 0, 0)));
+    }
+
+    private static void walk(KeyTree tree, OpenDirectories open, String directory, List<String> into) {
+        if (tree.directory(Key.of(directory)).isEmpty()) {
+            into.add(directory + "//remark");
+            return;
+        }
+        tree.directory(Key.of(directory)).get().children().forEach(child -> {
+            into.add(child.key().toString());
+            if (open.contains(child.key())) {
+                walk(tree, open, child.key().toString(), into);
+            }
+        });
+    }
+}

@@ -1,0 +1,42 @@
+package io.e3fx.app.local.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LogEndTest {
+
+    private static final String LONG = "x".repeat(LogEnd.MAX_CHARACTERS / 2);
+
+    @Test
+    void appendsNewLines() {
+        assertThat(LogEnd.EMPTY.with(List.of("a", "b")).with(List.of("c")).text())
+                .isEqualTo("a\nb\nc\n");
+    }
+
+    @Test
+    void dropsOldestWholeLinesOverLimit() {
+        assertThat(LogEnd.EMPTY
+                        .with(List.of("first " + LONG, "second"))
+                        .with(List.of(LONG))
+                        .text())
+                .isEqualTo("second\n" + LONG + "\n");
+    }
+
+    @Test
+    void keepsEndOfOversizedLine() {
+        assertThat(LogEnd.EMPTY.with(List.of(LONG + LONG + "end")).text())
+                .hasSize(LogEnd.MAX_CHARACTERS)
+                .endsWith("xend\n");
+    }
+
+    @Test
+    void selectsFileManagerByPlatform() {
+        Path folder = Path.of("logs");
+        assertThat(FileManager.command("Linux", folder)).containsExactly("xdg-open", "logs");
+        assertThat(FileManager.command("Mac OS X", folder)).containsExactly("open", "logs");
+        assertThat(FileManager.command("Windows 11", folder)).containsExactly("explorer", "logs");
+    }
+}

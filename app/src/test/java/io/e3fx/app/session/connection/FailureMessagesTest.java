@@ -1,0 +1,90 @@
+package io.e3fx.app.session.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.v2.ErrorCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FailureMessagesTest {
+
+    /** A later sentence that begins with an instruction. */
+    private static final Pattern NEXT_STEP = Pattern.compile(
+            "\\. (Check|Connect|Correct|Create|Delete|Enter|Give|Grant|Promote|Reconnect|Refresh|Replace|Retry|Select|Send|Sign in|Split|Start|Use|Wait|Write)\\b");
+
+    private final Texts texts = Texts.load();
+    private final FailureMessages failureMessages = new FailureMessages(texts::get);
+
+    static List<String> errors() throws IOException {
+        try (InputStream in = FailureMessagesTest.class.getResourceAsStream("/etcd-errors.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void everyErrorOfEtcdHasASpecificNextStep() throws IOException {
+        assertThat(errors())
+                .hasSizeGreaterThan(90)
+                .allSatisfy(line -> assertThat(message(line))
+                        .containsPattern(NEXT_STEP)
+                        .doesNotContain(texts.get(NextStep.READ_LOG.text())));
+    }
+
+    @Test
+    void theMostSpecificPhraseSelectsTheStep() {
+        assertThat(NextStep.of("etcdserver: can only promote a learner member")).contains(NextStep.CHECK_MEMBERS);
+        assertThat(NextStep.of("etcdserver: can only promote a learner member which is in sync with leader"))
+                .contains(NextStep.AWAIT_LEARNER);
+        assertThat(NextStep.of("etcdserver: lease already exists")).contains(NextStep.OTHER_LEASE_ID);
+    }
+
+    @Test
+    void anUnknownErrorIsQuotedWithAGeneralStep() {
+        assertThat(message("etcdserver: something new"))
+                .contains("etcdserver: something new")
+                .endsWith(texts.get(NextStep.READ_LOG.text()));
+    }
+
+    @Test
+    void aLearnerIsNotReportedAsDown() {
+        assertThat(failureMessages.apply(new ClientException(
+                        Reason.UNREACHABLE, "http://127.0.0.1:1: etcdserver: rpc not supported for learner")))
+                .contains("voting member");
+        assertThat(failureMessages.apply(new ClientException(Reason.UNREACHABLE, "connection refused")))
+                .isEqualTo(texts.get("problem.unreachable"));
+    }
+
+    private String message(String line) {
+        OptionalInt code = Character.isDigit(line.charAt(0))
+                ? OptionalInt.of(Integer.parseInt(line.substring(0, 3)))
+                : OptionalInt.empty();
+        Reason reason = switch (code.orElse(0)) {
+            case ErrorCode.KEY_NOT_FOUND -> Reason.NOT_FOUND;
+            case ErrorCode.UNAUTHORIZED -> Reason.PERMISSION_DENIED;
+            case ErrorCode.EVENT_INDEX_CLEARED -> Reason.COMPACTED;
+            default ->
+                Stream.of("permission denied", "user name is empty", "authentication failed", "auth token")
+                                .anyMatch(line::contains)
+                        ? Reason.PERMISSION_DENIED
+                        : Reason.REJECTED;
+        };
+        return failureMessages.apply(new RejectedException(new EtcdError(
+                reason, 400, code, line.replaceFirst("^\\d+ ", ""), Optional.of("/a"), OptionalLong.empty())));
+    }
+}

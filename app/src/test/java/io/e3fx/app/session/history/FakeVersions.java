@@ -1,0 +1,72 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.RejectedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Keys whose version n was written at revision 10 n, and a record of the reads. */
+public final class FakeVersions implements PastRevisions {
+
+    private final List<String> reads = new CopyOnWriteArrayList<>();
+    private final String padding;
+    private volatile long compacted;
+
+    public FakeVersions(int paddingBytes) {
+        padding = "x".repeat(paddingBytes);
+    }
+
+    public KeyNode version(String key, long version) {
+        return new KeyNode(
+                Key.of(key),
+                Optional.of(Bytes.of("value" + version + padding)),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                10 * version,
+                10,
+                0,
+                version);
+    }
+
+    /** Each read as key@revision. */
+    public List<String> reads() {
+        return reads;
+    }
+
+    void compact(long revision) {
+        compacted = revision;
+    }
+
+    @Override
+    public long current() {
+        throw new AssertionError("an unnecessary request");
+    }
+
+    @Override
+    public Availability availability(long revision) {
+        throw new AssertionError("an unnecessary request");
+    }
+
+    @Override
+    public KeyAccess keysAt(long revision) {
+        return new UnsupportedKeys() {
+            @Override
+            public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
+                reads.add(keys.getFirst() + "@" + revision);
+                if (revision < compacted) {
+                    throw new RejectedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));
+                }
+                return List.of(version(keys.getFirst().text(), revision / 10));
+            }
+        };
+    }
+}

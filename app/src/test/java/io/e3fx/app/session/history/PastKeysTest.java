@@ -1,0 +1,109 @@
+package io.e3fx.app.session.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PastKeysTest {
+
+    private final List<Event> history = new ArrayList<>();
+    private Optional<KeyNode> now = Optional.empty();
+
+    @Test
+    void omitsRecreatedKeysFromDeletions() throws Exception {
+        deleted("/d/a", 2);
+        deleted("/d/b", 3);
+        history.add(new Event(Action.CREATE, node("/d/a", "new", 4), Optional.empty()));
+        deleted("/d/c", 5);
+        assertThat(keys(deletions("/d"))).containsExactly("/d/c", "/d/b");
+    }
+
+    @Test
+    void keepsNewestChangesAtLimit() throws Exception {
+        for (int i = 0; i < PastKeys.MAX_DELETED_KEYS; i++) {
+            deleted("/d/" + i, i + 2);
+        }
+        assertThat(deletions("/").isCut()).isFalse();
+        deleted("/d/last", PastKeys.MAX_DELETED_KEYS + 2);
+        PastKeys.Deletions result = deletions("/");
+        assertThat(keys(result))
+                .hasSize(PastKeys.MAX_DELETED_KEYS)
+                .startsWith("/d/last")
+                .endsWith("/d/1");
+        assertThat(result.isCut()).isTrue();
+    }
+
+    @Test
+    void includesVersionAtStartOfHistory() throws Exception {
+        history.add(new Event(Action.SET, node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
+        assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("2", "1");
+    }
+
+    @Test
+    void unchangedKeyHasOneVersion() throws Exception {
+        now = Optional.of(node("/k", "only", 4));
+        assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("only");
+    }
+
+    private PastKeys found(long compacted) {
+        KeyHistory stubHistory = (_, _, _, sink) -> {
+            history.forEach(sink);
+            return new KeyHistory.Coverage(compacted + 1, 10, compacted > 0, true);
+        };
+        return new PastKeys(new OneKey(), stubHistory);
+    }
+
+    private void deleted(String key, long index) {
+        KeyNode gone = new KeyNode(
+                Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), List.of(), index, 0);
+        history.add(new Event(Action.DELETE, gone, Optional.of(node(key, "v", index - 1))));
+    }
+
+    private static KeyNode node(String key, String value, long index) {
+        return new KeyNode(
+                Key.of(key),
+                Optional.of(Bytes.of(value)),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                index,
+                index);
+    }
+
+    private PastKeys.Deletions deletions(String path) throws Exception {
+        return found(0).deleted(Key.of(path), 100);
+    }
+
+    private static List<String> keys(PastKeys.Deletions result) {
+        return result.deletions().stream()
+                .flatMap(deletion -> deletion.keys().stream())
+                .map(deleted -> deleted.key().toString())
+                .toList();
+    }
+
+    private static List<String> values(PastKeys.Changes result) {
+        return result.changes().stream()
+                .map(event -> event.node().value().orElseThrow())
+                .map(Bytes::text)
+                .toList();
+    }
+
+    /** A keyspace with at most one key. */
+    private final class OneKey extends UnsupportedKeys {
+        @Override
+        public Lookup list(Key directory, Listing listing) {
+            return new Lookup(now, 10);
+        }
+    }
+}

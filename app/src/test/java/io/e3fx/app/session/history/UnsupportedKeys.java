@@ -1,0 +1,59 @@
+package io.e3fx.app.session.history;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** A base for stubs: every request that is not overridden fails the test. */
+public class UnsupportedKeys implements KeyAccess {
+    @Override
+    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected listing");
+    }
+
+    @Override
+    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected scan");
+    }
+
+    @Override
+    public List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected read");
+    }
+
+    @Override
+    public Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected read of a lease");
+    }
+
+    @Override
+    public WriteOutcome write(Write write) {
+        throw new AssertionError("unexpected write");
+    }
+
+    @Override
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
+        throw new AssertionError("unexpected mutation");
+    }
+
+    @Override
+    public Optional<Revisions> revisions() {
+        return Optional.empty();
+    }
+
+    @Override
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
+        return this;
+    }
+}

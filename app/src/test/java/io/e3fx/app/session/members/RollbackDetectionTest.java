@@ -1,0 +1,114 @@
+package io.e3fx.app.session.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.Key;
+import io.e3fx.client.RolledBackException;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.Writes;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The order in which events, responses and a restore reach the client must not hide a rollback, nor fake one. */
+class RollbackDetectionTest {
+
+    private static final Write PUT = Write.put(Key.of("/k"), Bytes.of("v"), Ttl.NONE);
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
+    private final ClusterIdentity identity = new ClusterIdentity("/", kit.clock());
+    private final List<WatchUpdate> updates = new CopyOnWriteArrayList<>();
+
+    @ParameterizedTest
+    @EnumSource
+    void detectsTheLossOfAChangeThatOnlyTheWatchReported(ApiVersion api) throws Exception {
+        long saved = put(api);
+        var backup = cluster.state();
+        ClusterClient client = watch(api);
+        long lost = put(api);
+
+        cluster.restore(backup);
+
+        assertRolledBack(lost, saved);
+        cluster.traffic().takeRequests();
+        assertThatThrownBy(() -> Writes.applied(client, PUT)).isInstanceOf(UnavailableException.class);
+        assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest::isWrite);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reportsTheNewestRevisionIfTheRestoreOvertakesAPoll(ApiVersion api) throws Exception {
+        long saved = put(api);
+        var backup = cluster.state();
+        put(api);
+        ClusterClient client = watch(api);
+        long newest = put(api);
+        Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
+        var _ = kit.clock().submit(client::confirm);
+        assertThat(response.isHolding()).isTrue();
+
+        cluster.restore(backup);
+
+        assertRolledBack(newest, saved);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void responseOvertakenByEventIsNotRollback(ApiVersion api) throws Exception {
+        long older = put(api);
+        ClusterClient client = watch(api);
+        Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
+        var read = kit.clock().submit(client::confirm);
+        long newer = put(api);
+        assertThat(response.isHolding()).isTrue();
+
+        response.release();
+        kit.clock().settle();
+
+        assertThat(read.resultNow().etcdIndex()).hasValue(older);
+        assertThat(identity.retireIfRolledBack()).isEmpty();
+        assertThat(identity.newestIndex()).isEqualTo(newer);
+    }
+
+    private ClusterClient watch(ApiVersion api) {
+        ClusterClient client =
+                ClusterClients.open(api, cluster.endpoints(), kit.options().withCluster(identity));
+        kit.clock().start("watch", new WatchLoop(client, Key.ROOT, identity, updates::add, kit.clock()));
+        kit.clock().settle();
+        assertThat(updates).last().isInstanceOf(WatchUpdate.Live.class);
+        return client;
+    }
+
+    private long put(ApiVersion api) throws Exception {
+        long revision = Writes.applied(cluster.otherClient(api), PUT).node().modRevision();
+        kit.clock().settle();
+        return revision;
+    }
+
+    private void assertRolledBack(long from, long to) {
+        kit.clock().advance(Duration.ofSeconds(1));
+        assertThat(updates.getLast())
+                .isInstanceOfSatisfying(
+                        WatchUpdate.Stale.class,
+                        stale -> assertThat(stale.problem())
+                                .isEqualTo(new RolledBackException(new ClusterIdentity.Rollback(from, to))));
+    }
+}

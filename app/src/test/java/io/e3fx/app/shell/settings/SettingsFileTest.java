@@ -1,0 +1,288 @@
+package io.e3fx.app.shell.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.app.connect.ConnectForm;
+import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.ConnectionsJson;
+import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.session.RecordedFiles;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.json.JsonObject;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
+import io.e3fx.client.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SettingsFileTest {
+
+    private static final ColumnWidths COLUMNS =
+            new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5, ColumnWidths.Column.TTL, 90.0));
+
+    private static final Connection ORDERS = new Connection(
+            "orders",
+            "shop",
+            Connection.Kind.TEST,
+            Connection.Colour.RED,
+            Optional.of(ApiVersion.V3),
+            Connection.Secrets.KEYCHAIN,
+            new ConnectForm(
+                    "https://a:2379,https://b:2379",
+                    "root",
+                    "",
+                    new ConnectForm.Files("C:\\ca.crt", "c.p12", "", "", TlsFiles.Check.OFF),
+                    "http://x:1 = http://y:1",
+                    "app",
+                    Set.of(WriteCaution.READ_ONLY),
+                    ':'));
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void storedDividersThatWouldCollapseAPaneAreClamped() throws Exception {
+        Files.writeString(folder.resolve("settings.json"), """
+                {"version":1,"treeDivider":-1,"detailsDivider":0.999,"toolsDivider":7}""");
+        Settings.Dividers loaded = new SettingsFile(folder).load().settings().dividers();
+        assertThat(List.of(loaded.tree(), loaded.details(), loaded.tools())).containsExactly(0.05, 0.95, 0.9);
+    }
+
+    @Test
+    void tabsAndBookmarksOfFormat1AreReadAndSurviveASave(@TempDir Path recorded) throws Exception {
+        RecordedFiles.copy("format-1", recorded);
+        SettingsFile file = new SettingsFile(recorded);
+        Settings settings = file.load().settings();
+        OpenTabs tabs = settings.clusters().tabs().get("cdf818194e3a8c32-v3");
+        assertThat(tabs.paths())
+                .startsWith(RecordedFiles.KEYS_IN_SETTINGS.toArray(Key[]::new))
+                .endsWith(Key.ROOT);
+        assertThat(tabs.shown()).contains(Key.of("foo"));
+        assertThat(settings.clusters().marks().get("cdf818194e3a8c32-v3"))
+                .isEqualTo(new KnownClusters.Marks(
+                        RecordedFiles.KEYS_IN_SETTINGS, RecordedFiles.KEYS_IN_SETTINGS.reversed()));
+        Settings more = settings.with(
+                settings.clusters().with("other", new KnownClusters.Marks(RecordedFiles.KEYS, List.of())));
+        file.save(more);
+        assertThat(file.load().settings()).isEqualTo(more);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1/all-fields", "format-2"})
+    void recordedSettingsAndConnectionsLoseNoField(String recording, @TempDir Path recorded) throws Exception {
+        RecordedFiles.copy(recording, recorded);
+        Path json = recorded.resolve("settings.json");
+        Map<String, Object> expected =
+                new HashMap<>(JsonObject.parse(Files.readString(json)).fields());
+        expected.remove("version");
+        // Whether the member cards were folded, which is no longer a setting.
+        expected.remove("members");
+        SettingsFile file = new SettingsFile(recorded);
+
+        Settings settings = file.load().settings();
+        file.save(settings);
+
+        assertThat(JsonObject.parse(Files.readString(json)).fields()).containsAllEntriesOf(expected);
+        assertThat(ConnectionsJson.parse(Files.readString(recorded.resolve("connections.json"))))
+                .hasSize(3)
+                .isEqualTo(settings.clusters().connections());
+    }
+
+    @Test
+    void readsTheKeysOfFormat2(@TempDir Path recorded) throws Exception {
+        RecordedFiles.copy("format-2", recorded);
+        assertThat(new SettingsFile(recorded)
+                        .load()
+                        .settings()
+                        .clusters()
+                        .marks()
+                        .values())
+                .containsExactly(
+                        new KnownClusters.Marks(RecordedFiles.KEYS, RecordedFiles.KEYS_IN_SETTINGS.reversed()));
+    }
+
+    @Test
+    void settingsRoundTrip() throws IOException {
+        Settings settings = new Settings(
+                new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true),
+                Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
+                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS),
+                Settings.Wrapping.OFF,
+                new KnownClusters(
+                        List.of(ORDERS),
+                        List.of(ORDERS.named(""), ORDERS),
+                        List.of("http://a:1"),
+                        Map.of("id", new OpenTabs(List.of(Key.of("/a"), Key.of("/ä/\"b")), Optional.of(Key.of("/a")))),
+                        List.of("https://prod:2379"),
+                        Map.of(
+                                "id",
+                                new KnownClusters.Marks(
+                                        List.of(Key.of("/marked"), Key.of("plain")), List.of(Key.of("/watched")))),
+                        List.of("http://a:1")));
+        SettingsFile file = new SettingsFile(folder.resolve("new"));
+        file.save(settings);
+        assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(settings, Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.5, 0.99})
+    void movesTruncatedFileAsideAndReportsIt(double part) throws IOException {
+        SettingsFile file = new SettingsFile(folder);
+        file.save(Settings.defaults().with(Settings.Appearance.DARK));
+        Path path = folder.resolve("settings.json");
+        String text = Files.readString(path);
+        String left = text.substring(0, (int) (text.length() * part));
+        Files.writeString(path, left);
+        Path kept = folder.resolve("settings.json.damaged");
+        assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(Settings.defaults(), Optional.of(kept)));
+        assertThat(kept).hasContent(left);
+        file.save(Settings.defaults());
+        assertThat(file.load().corruptFile()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"version\":3}", "{\"version\":3,\"appearance\":\"SEPIA\"}"})
+    void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
+        SettingsFile file = new SettingsFile(folder);
+        file.save(Settings.defaults());
+        assertThat(file.newerFile()).isEmpty();
+        Path path = Files.writeString(folder.resolve("settings.json"), text);
+        assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(Settings.defaults(), Optional.empty()));
+        assertThat(file.newerFile()).contains(path);
+        assertThatThrownBy(() -> file.save(Settings.defaults()))
+                .hasMessageContaining(path + " was written by a newer version");
+        assertThat(path).hasContent(text);
+    }
+
+    @Test
+    void productionMarksInSettingsOfANewerFormatStillApply() throws IOException {
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":3,\"production\":[\"a\"]}");
+        assertThat(new SettingsFile(folder).load().settings().clusters().production())
+                .containsExactly("a");
+    }
+
+    @Test
+    void acceptsByteOrderMark() throws IOException {
+        Files.writeString(folder.resolve("settings.json"), "\uFEFF{\"recent\":[\"a\"]}\r\n");
+        assertThat(new SettingsFile(folder).load().settings().clusters().recent())
+                .containsExactly("a");
+    }
+
+    @Test
+    void listsMostRecentAddressFirstWithoutDuplicates() {
+        KnownClusters settings =
+                KnownClusters.none().withRecent("a").withRecent("b").withRecent("a");
+        assertThat(settings.recent()).containsExactly("a", "b");
+    }
+
+    @Test
+    void productionMarkOutlivesRecentAddresses() {
+        KnownClusters settings = KnownClusters.none().withProduction(List.of("https://a:1", "b"));
+        for (int number = 0; number < 20; number++) {
+            settings = settings.withRecent("http://other:" + number);
+        }
+        assertThat(settings.production()).containsExactly("https://a:1", "b");
+        assertThat(settings.withoutProduction(List.of("b")).production()).containsExactly("https://a:1");
+    }
+
+    @Test
+    void keepsTabsOfMostRecentlyUsedClusters() {
+        KnownClusters settings = KnownClusters.none();
+        for (int number = 0; number <= KnownClusters.MAX_CLUSTERS; number++) {
+            settings = settings.with("id" + number, tabs("/" + number));
+        }
+        assertThat(settings.tabs()).hasSize(KnownClusters.MAX_CLUSTERS).doesNotContainKey("id0");
+        assertThat(settings.with("id1", tabs("/x")).tabs().keySet().iterator().next())
+                .isEqualTo("id1");
+        assertThat(settings.with("id1", OpenTabs.none()).tabs()).doesNotContainKey("id1");
+    }
+
+    @Test
+    void limitsNumberAndLengthOfSavedTabs() {
+        List<String> many = IntStream.range(0, OpenTabs.MAX_TABS + 1)
+                .mapToObj(n -> "/" + n)
+                .toList();
+        assertThat(new OpenTabs(many.stream().map(Key::of).toList(), Optional.of(Key.of("/0"))).paths())
+                .hasSize(OpenTabs.MAX_TABS);
+        String tooLong = "/" + "x".repeat(OpenTabs.MAX_PATH_BYTES);
+        assertThat(new OpenTabs(List.of(Key.of(tooLong)), Optional.of(Key.of(tooLong))))
+                .isEqualTo(OpenTabs.none());
+    }
+
+    /** The file is from a version that did not save connections yet. */
+    @Test
+    void loadsOlderSettingsAndIgnoresUnknownFields() throws IOException {
+        Files.writeString(folder.resolve("settings.json"), """
+                {"version":1,"appearance":"DARK","wrapping":"OFF","treeDivider":0.25,"detailsDivider":0.75,\
+                "toolsDivider":0.5,"members":"FOLDED","columns":{"NAME":210.5},"x":10.0,"y":-20.0,"width":900.0,\
+                "height":700.0,"maximized":true,"recent":["http://a:2379","b"],"production":["http://p:2379"],\
+                "tabs":[{"cluster":"cdf818194e3a8c32","shown":"/a","paths":["/a","/b"]}],"new":{"a":[1,{}]}}\
+                """);
+        assertThat(new SettingsFile(folder).load())
+                .isEqualTo(new SettingsFile.Loaded(
+                        new Settings(
+                                new Settings.Preferences(
+                                        Settings.Appearance.DARK, 100, Settings.Language.SYSTEM, '/', false),
+                                Optional.of(new Settings.Bounds(10, -20, 900, 700, true)),
+                                new Settings.Dividers(
+                                        0.25, 0.75, 0.5, new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5))),
+                                Settings.Wrapping.OFF,
+                                new KnownClusters(
+                                        List.of(),
+                                        List.of(),
+                                        List.of("http://a:2379", "b"),
+                                        Map.of(
+                                                "cdf818194e3a8c32",
+                                                new OpenTabs(
+                                                        List.of(Key.of("/a"), Key.of("/b")),
+                                                        Optional.of(Key.of("/a")))),
+                                        List.of("http://p:2379"),
+                                        Map.of(),
+                                        List.of())),
+                        Optional.empty()));
+    }
+
+    @Test
+    void passwordsAreNeverWritten() throws IOException {
+        Connection secret = ORDERS.with(new ConnectForm(
+                "http://a:1",
+                "root",
+                "s3cret",
+                new ConnectForm.Files("", "c", "k", "s3cret", TlsFiles.Check.ON),
+                "",
+                "",
+                Set.of(),
+                '/'));
+        KnownClusters known = KnownClusters.none().with(List.of(secret)).withOpen(List.of(secret));
+        new SettingsFile(folder).save(Settings.defaults().with(known));
+        assertThat(folder.resolve("settings.json")).content().doesNotContain("s3cret");
+        assertThat(ConnectionsJson.render(List.of(secret))).doesNotContain("s3cret");
+    }
+
+    private static OpenTabs tabs(String path) {
+        return new OpenTabs(List.of(Key.of(path)), Optional.of(Key.of(path)));
+    }
+
+    @Test
+    void usesPlatformSettingsFolder() {
+        Path home = Path.of("/home/u");
+        assertThat(SettingsFile.userFolder(Map.of(), "Linux", home)).isEqualTo(home.resolve(".config/e3fx"));
+        assertThat(SettingsFile.userFolder(Map.of("XDG_CONFIG_HOME", "/c"), "Linux", home))
+                .isEqualTo(Path.of("/c/e3fx"));
+        assertThat(SettingsFile.userFolder(Map.of(), "Mac OS X", home))
+                .isEqualTo(home.resolve("Library/Application Support/e3fx"));
+    }
+}

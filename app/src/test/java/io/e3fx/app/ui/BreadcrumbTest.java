@@ -1,0 +1,69 @@
+package io.e3fx.app.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.Key;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.text.Text;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+
+@ExtendWith(FxExtension.class)
+class BreadcrumbTest {
+
+    private static final int WIDTH = 400;
+
+    private final List<Key> opened = new CopyOnWriteArrayList<>();
+
+    @Test
+    void linkOpensDirectoryByKeyboardWithoutChangingPath(FxRobot robot) {
+        robot.interact(() -> {
+            Breadcrumb bar = show("/my_app/db/url");
+            assertThat(drawn(bar)).containsExactly("/", "my_app", "db", "url");
+            Node link = bar.getChildrenUnmodifiable().get(2);
+            assertThat(link.isFocusTraversable()).isTrue();
+            assertThat(link.getAccessibleText()).isEqualTo("/my_app/db");
+            for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)) {
+                link.fireEvent(new KeyEvent(type, "", "", KeyCode.SPACE, false, false, false, false));
+            }
+            assertThat(opened).containsExactly(Key.of("/my_app/db"));
+            assertThat(drawn(bar)).hasSize(4);
+        });
+    }
+
+    @Test
+    void aLongPathFitsByShorteningItsLongestName(FxRobot robot) {
+        robot.interact(() -> {
+            Breadcrumb bar = show("/app/" + "long".repeat(50) + "/url");
+            assertThat(drawn(bar)).startsWith("/", "app").endsWith("url");
+            assertThat(drawn(bar).get(2)).contains("...");
+            assertThat(bar.getChildrenUnmodifiable()
+                            .getLast()
+                            .getBoundsInParent()
+                            .getCenterX())
+                    .isLessThan(WIDTH);
+        });
+    }
+
+    private Breadcrumb show(String path) {
+        Breadcrumb bar = new Breadcrumb(opened::add);
+        bar.show(Key.of(path));
+        Scene scene = new Scene(new HBox(bar), WIDTH, 50);
+        scene.getRoot().applyCss();
+        scene.getRoot().layout();
+        return bar;
+    }
+
+    private static List<String> drawn(Breadcrumb bar) {
+        return bar.getChildrenUnmodifiable().stream()
+                .map(link -> ((Text) link.lookup(".text")).getText())
+                .toList();
+    }
+}

@@ -1,0 +1,220 @@
+package io.e3fx.app.ui;
+
+import com.sun.javafx.tk.Toolkit;
+import io.e3fx.testkit.VirtualScheduler;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.testfx.api.FxRobot;
+import org.testfx.api.FxToolkit;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.robot.BaseRobot;
+import org.testfx.robot.Motion;
+import org.testfx.service.query.NodeQuery;
+import org.testfx.service.query.PointQuery;
+import org.testfx.service.query.impl.PointQueryBase;
+import org.testfx.util.NodeQueryUtils;
+import org.testfx.util.WaitForAsyncUtils;
+
+/**
+ * Provides a window for each test, and a robot that looks up nodes only on the FX thread. Nodes compute their bounds
+ * lazily, and TestFX queries them on the test thread, which occasionally corrupts the layout (TestFX issue 813).
+ */
+public final class FxExtension extends ApplicationExtension {
+    /** Not shorter than the longest deadline of a test: a busy machine can take many seconds for the first frame. */
+    private static final long HUNG_MILLIS = 60_000;
+
+    /** A task may queue another, and one layout pass may request another. */
+    private static final int FLUSH_ROUNDS = 3;
+
+    /** Further than the pointer may move within a double click. */
+    private static final int CLICK_DISTANCE = 12;
+
+    /** Headless input is delivered synchronously, so TestFX's pauses after each event are needed only on a display. */
+    private static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
+
+    private Runnable settle = FxExtension::flush;
+
+    /** Runs all that is queued on the FX thread, including CSS and layout, and rethrows its uncaught exceptions. */
+    public static void flush() {
+        if (Platform.isFxApplicationThread()) {
+            return;
+        }
+        for (int round = 0; round < FLUSH_ROUNDS; round++) {
+            onFx(() -> {
+                Toolkit.getToolkit().firePulse();
+                return true;
+            });
+        }
+        if (!IS_HEADLESS) {
+            WaitForAsyncUtils.waitForFxEvents();
+        }
+    }
+
+    /** A mailbox whose deliveries are part of the clock's {@code settle()}. */
+    public static FxMailbox mailbox(VirtualScheduler clock) {
+        return new FxMailbox(clock, clock.include(Platform::runLater, FxExtension::flush)::execute);
+    }
+
+    /** Makes this robot settle the clock's threads after each input. */
+    public void settleWith(VirtualScheduler clock) {
+        settle = clock::settle;
+    }
+
+    /** Runs the action on the FX thread and waits for its result. */
+    public static <T> T onFx(Callable<T> action) {
+        if (!Platform.isFxApplicationThread()) {
+            return WaitForAsyncUtils.waitForAsyncFx(HUNG_MILLIS, action);
+        }
+        try {
+            return action.call();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * Places the window in the corner of the screen. JavaFX's headless screen is 1,000 pixels high, and fails if
+     * anything, such as a long menu, is painted below its edge.
+     */
+    @Override
+    public void beforeEach(ExtensionContext context) throws Exception {
+        settle = FxExtension::flush;
+        Stage stage = FxToolkit.registerPrimaryStage();
+        interact(() -> {
+            stage.setX(0);
+            stage.setY(0);
+        });
+        super.beforeEach(context);
+    }
+
+    @Override
+    public NodeQuery lookup(String query) {
+        return onFx(() -> super.lookup(query));
+    }
+
+    @Override
+    public <T extends Node> NodeQuery lookup(Predicate<T> predicate) {
+        return onFx(() -> super.lookup(predicate));
+    }
+
+    @Override
+    public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
+        return clickOn(visible(query), motion, buttons);
+    }
+
+    @Override
+    public FxRobot clickOn(PointQuery place, Motion motion, MouseButton... buttons) {
+        return IS_HEADLESS ? click(place, 1, buttons) : super.clickOn(found(place), motion, buttons);
+    }
+
+    @Override
+    public FxRobot doubleClickOn(String query, Motion motion, MouseButton... buttons) {
+        return doubleClickOn(visible(query), motion, buttons);
+    }
+
+    @Override
+    public FxRobot doubleClickOn(PointQuery place, Motion motion, MouseButton... buttons) {
+        return IS_HEADLESS ? click(place, 2, buttons) : super.doubleClickOn(found(place), motion, buttons);
+    }
+
+    @Override
+    public FxRobot moveTo(String query, Motion motion) {
+        return moveTo(visible(query), motion);
+    }
+
+    @Override
+    public FxRobot moveTo(PointQuery place, Motion motion) {
+        return super.moveTo(found(place), motion);
+    }
+
+    /** Sends the key events of each character without TestFX' pause of 75 ms between them. */
+    @Override
+    public FxRobot write(String text) {
+        Scene scene = onFx(() -> window(Window::isFocused).getScene());
+        for (char character : text.toCharArray()) {
+            KeyCode key = switch (character) {
+                case '\n' -> KeyCode.ENTER;
+                case '\t' -> KeyCode.TAB;
+                default -> KeyCode.UNDEFINED;
+            };
+            robotContext().getBaseRobot().typeKeyboard(scene, key, String.valueOf(character));
+            onFx(() -> true);
+        }
+        settle.run();
+        return this;
+    }
+
+    @Override
+    public FxRobot interact(Runnable action) {
+        return interact(Executors.callable(action));
+    }
+
+    @Override
+    public <T> FxRobot interact(Callable<T> action) {
+        onFx(action);
+        settle.run();
+        return this;
+    }
+
+    @Override
+    public FxRobot push(KeyCode... combination) {
+        if (!IS_HEADLESS) {
+            return super.push(combination);
+        }
+        List<KeyCode> keys = Stream.of(combination)
+                .map(key -> key == KeyCode.SHORTCUT ? Toolkit.getToolkit().getPlatformShortcutKey() : key)
+                .toList();
+        interact(() -> keys.forEach(new Robot()::keyPress));
+        return interact(() -> keys.reversed().forEach(new Robot()::keyRelease));
+    }
+
+    /** Moves the pointer in from the side, so that two quick clicks on one point never count as a double click. */
+    private FxRobot click(PointQuery place, int count, MouseButton... buttons) {
+        MouseButton[] pressed = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
+        BaseRobot mouse = robotContext().getBaseRobot();
+        interact(() -> {
+            mouse.moveMouse(place.query().subtract(CLICK_DISTANCE, 0));
+            mouse.moveMouse(place.query());
+        });
+        return interact(() -> {
+            mouse.moveMouse(place.query());
+            for (int click = 0; click < count; click++) {
+                List.of(pressed).forEach(mouse::pressMouse);
+                List.of(pressed).forEach(mouse::releaseMouse);
+            }
+        });
+    }
+
+    private PointQuery visible(String query) {
+        return onFx(() -> point(lookup(query).match(NodeQueryUtils.isVisible()).<Node>query()));
+    }
+
+    /** Recomputes the point on each query, because a menu may move while the mouse is moving towards it. */
+    private static PointQuery found(PointQuery place) {
+        return new PointQueryBase() {
+            @Override
+            public Point2D query() {
+                return onFx(place::query);
+            }
+
+            @Override
+            public Optional<Motion> queryMotion() {
+                return place.queryMotion();
+            }
+        };
+    }
+}

@@ -1,0 +1,26 @@
+package io.e3fx.app.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import org.junit.jupiter.api.Test;
+
+class NodesTest {
+
+    @Test
+    void insertsHiddenPartWhenFirstShownAndKeepsIt() {
+        Region first = new Region();
+        Region second = new Region();
+        Region third = new Region();
+        Nodes.show(first, false);
+        Nodes.show(second, false);
+        HBox row = new HBox();
+        Nodes.fill(row, first, second, third);
+        assertThat(row.getChildren()).containsExactly(third);
+        Nodes.show(second, true);
+        Nodes.show(first, true);
+        Nodes.show(second, false);
+        assertThat(row.getChildren()).containsExactly(first, second, third);
+    }
+}

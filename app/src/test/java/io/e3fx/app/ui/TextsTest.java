@@ -1,0 +1,67 @@
+package io.e3fx.app.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.text.MessageFormat;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class TextsTest {
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+");
+
+    @Test
+    void formatsNumbersAlikeInsideAndOutsideMessages() {
+        assertThat(Texts.load().get("members.etcdIndex", 5029))
+                .isEqualTo(Texts.load().get("members.etcdIndex", Texts.number(5029)));
+    }
+
+    @Test
+    void variantOverridesOnlyTextsItDefines() {
+        Texts variant = Texts.load().variant("v3");
+
+        assertThat(variant.get("status.etcdIndex", 5)).isEqualTo("Revision 5");
+        assertThat(variant.get("status.live")).isEqualTo(Texts.load().get("status.live"));
+    }
+
+    @Test
+    void chineseBundleHasSameKeysAndPlaceholders() throws IOException {
+        Properties english = read("messages.properties");
+        Properties chinese = read("messages_zh_Hans.properties");
+
+        assertThat(chinese.stringPropertyNames()).isEqualTo(english.stringPropertyNames());
+        assertThat(english.stringPropertyNames()).allSatisfy(name -> {
+            String text = english.getProperty(name);
+            String translated = chinese.getProperty(name);
+            assertThat(placeholders(translated)).isEqualTo(placeholders(text));
+            assertThat(translated.isBlank()).isEqualTo(text.isBlank());
+            if (!placeholders(text).isEmpty()) {
+                assertThat(new MessageFormat(translated).getFormatsByArgumentIndex())
+                        .hasSameSizeAs(new MessageFormat(text).getFormatsByArgumentIndex());
+            }
+        });
+    }
+
+    private static Set<String> placeholders(String text) {
+        return PLACEHOLDER.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+    }
+
+    private static Properties read(String name) throws IOException {
+        try (Reader in = new InputStreamReader(
+                Objects.requireNonNull(Texts.class.getResourceAsStream("/io/e3fx/app/" + name)),
+                StandardCharsets.UTF_8)) {
+            Properties texts = new Properties();
+            texts.load(in);
+            return texts;
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.e3fx.app.ui.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.format.kubernetes.Samples;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.transport.Scheduler;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+
+class ValueViewModelTest {
+
+    private final Queue<Runnable> work = new ArrayDeque<>();
+    private final ValueContext context = new ValueContext(
+            Texts.load(),
+            new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
+            new ValueChoices());
+    private final ValueViewModel model = new ValueViewModel(context);
+
+    private void settle() {
+        while (!work.isEmpty()) {
+            work.remove().run();
+        }
+    }
+
+    private String shown() {
+        return model.buffer().text();
+    }
+
+    private ValueState state() {
+        return model.stateProperty().get();
+    }
+
+    @Test
+    void detectsAndValidatesFormat() {
+        model.show(Key.of("/a"), Bytes.of("{\"a\": }"));
+        settle();
+        assertThat(state().format()).isEqualTo(Format.JSON);
+        assertThat(state().check()).containsInstanceOf(FormatCheck.Invalid.class);
+        assertThat(model.coloursProperty().get().count()).isPositive();
+        model.show(Key.of("/a"), Bytes.of("{\"a\": 1}"));
+        settle();
+        assertThat(state().check()).contains(new FormatCheck.Valid());
+    }
+
+    @Test
+    void remembersSelectedFormatPerKey() {
+        model.show(Key.of("/a"), Bytes.of("a: 1"));
+        model.selectFormat(Optional.of(Format.YAML));
+        model.show(Key.of("/b"), Bytes.of("a: 1"));
+        assertThat(state().selected()).isEmpty();
+        model.show(Key.of("/a"), Bytes.of("a: 2"));
+        assertThat(state().format()).isEqualTo(Format.YAML);
+        model.selectFormat(Optional.empty());
+        assertThat(state().format()).isEqualTo(Format.PLAIN);
+    }
+
+    @Test
+    void formattingWithoutDraftChangesOnlyDisplay() {
+        String value = "{\"a\":1}";
+        model.show(Key.of("/a"), Bytes.of(value));
+        model.prettyPrint();
+        settle();
+        assertThat(shown()).isEqualTo("{\n  \"a\": 1\n}");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of(value));
+        model.setEditable(true);
+        assertThat(shown()).isEqualTo(value);
+        assertThat(state().isEditable()).isTrue();
+        assertThat(state().display()).isEqualTo(Display.AS_IS);
+    }
+
+    @Test
+    void formattingDraftIsOneUndoableEdit() {
+        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
+        model.setEditable(true);
+        model.prettyPrint();
+        settle();
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\n  \"a\": 1\n}"));
+        model.buffer().undo();
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\"a\":1}"));
+    }
+
+    @Test
+    void formattingDoesNotOverwriteConcurrentTyping() {
+        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
+        model.setEditable(true);
+        model.prettyPrint();
+        model.buffer().replace(5, 6, "2");
+        settle();
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("{\"a\":2}"));
+    }
+
+    @Test
+    void leavesInvalidValueUnchangedAndReportsError() {
+        model.show(Key.of("/a"), Bytes.of("{\"a\":}"));
+        model.prettyPrint();
+        settle();
+        assertThat(shown()).isEqualTo("{\"a\":}");
+        assertThat(state().failure()).containsInstanceOf(ConversionFailure.Broken.class);
+        model.show(Key.of("/b"), Bytes.of("x"));
+        assertThat(state().failure()).isEmpty();
+    }
+
+    @Test
+    void decodesBase64AsReadOnlyTextOrBytes() {
+        byte[] bytes = "gr\u00fc\u00dfe".getBytes(StandardCharsets.UTF_8);
+        String value = Base64.getEncoder().encodeToString(bytes);
+        model.show(Key.of("/a"), Bytes.of(value));
+        model.setEditable(true);
+        settle();
+        assertThat(state().facts().isBase64()).isTrue();
+        model.showAs(Display.DECODED);
+        settle();
+        assertThat(shown()).isEqualTo("gr\u00fc\u00dfe");
+        assertThat(state().isEditable()).isFalse();
+        model.decode(StandardCharsets.ISO_8859_1);
+        settle();
+        assertThat(shown()).isEqualTo("gr\u00c3\u00bc\u00c3\u009fe");
+        model.decode(StandardCharsets.US_ASCII);
+        settle();
+        assertThat(state().failure()).contains(new ConversionFailure.InvalidText(StandardCharsets.US_ASCII));
+        model.showAs(Display.DECODED_BYTES);
+        settle();
+        assertThat(shown()).startsWith("00000000  67 72 c3 bc");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.of(value));
+        model.showAs(Display.AS_IS);
+        assertThat(state().isEditable()).isTrue();
+        assertThat(shown()).isEqualTo(value);
+    }
+
+    @Test
+    void analysesLargeValueInBackgroundAndDropsStaleResults() {
+        String large = "[" + "1,".repeat(ValueViewModel.MAX_SYNC_HIGHLIGHT_BYTES) + "1]";
+        model.show(Key.of("/a"), Bytes.of(large));
+        assertThat(shown()).isEqualTo(large);
+        assertThat(model.coloursProperty().get().count()).isZero();
+        model.show(Key.of("/b"), Bytes.of("plain"));
+        settle();
+        assertThat(state().format()).isEqualTo(Format.PLAIN);
+        assertThat(model.coloursProperty().get().count()).isZero();
+        model.show(Key.of("/a"), Bytes.of(large));
+        settle();
+        assertThat(state().format()).isEqualTo(Format.JSON);
+        assertThat(model.coloursProperty().get().count()).isPositive();
+    }
+
+    @Test
+    void keepsDisplayModeWhenValueChanges() {
+        model.show(Key.of("/a"), Bytes.of("{\"a\":1}"));
+        model.showAs(Display.BYTES);
+        settle();
+        model.show(Key.of("/a"), Bytes.of("{\"a\":2}"));
+        settle();
+        assertThat(state().display()).isEqualTo(Display.BYTES);
+        assertThat(shown()).contains("32 7d");
+    }
+
+    @Test
+    void limitsRememberedFormats() {
+        for (int number = 0; number <= ValueChoices.MAX_KEYS; number++) {
+            context.choices().selectFormat(Key.of("/" + number), Optional.of(Format.XML));
+        }
+        assertThat(context.choices().format(Key.of("/0"))).isEmpty();
+        assertThat(context.choices().format(Key.of("/1"))).contains(Format.XML);
+    }
+
+    @Test
+    void showsBinaryDataAsDumpAndEditsItAsHex() {
+        model.show(Key.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
+        settle();
+        assertThat(state().display()).isEqualTo(Display.BYTES);
+        assertThat(shown()).startsWith("00000000  ff 00 61 ").endsWith("..a\n");
+        model.setEditable(true);
+        assertThat(shown()).isEqualTo("ff 00 61");
+        assertThat(state().isEditable()).isTrue();
+        model.buffer().change("ff 00 62 80");
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
+        model.buffer().change("ff 0");
+        assertThat(model.brokenProperty().get()).isTrue();
+        assertThat(state().failure()).containsInstanceOf(ConversionFailure.InvalidInput.class);
+        assertThat(model.valueProperty().get()).isEqualTo(Bytes.parse("\"\\xff\\x00b\\x80\""));
+        model.showAs(Display.BASE64);
+        assertThat(shown()).isEqualTo("/wBigA==");
+        assertThat(model.brokenProperty().get()).isFalse();
+        model.setEditable(false);
+        settle();
+        assertThat(state().display()).isEqualTo(Display.BYTES);
+        model.show(Key.of("/b"), Bytes.of("text"));
+        settle();
+        assertThat(shown()).isEqualTo("text");
+        assertThat(state().display()).isEqualTo(Display.AS_IS);
+    }
+
+    @Test
+    void decompressesGzipAndShowsCorruptDataAsBytes() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            out.write("{\"a\": 1}".getBytes(StandardCharsets.UTF_8));
+        }
+        Bytes value = Bytes.of(packed.toByteArray());
+        model.show(Key.of("/a"), value);
+        settle();
+        assertThat(state().display()).isEqualTo(Display.UNPACKED);
+        assertThat(shown()).isEqualTo("{\"a\": 1}");
+        assertThat(model.valueProperty().get()).isEqualTo(value);
+        model.show(Key.of("/b"), value.slice(0, 12));
+        settle();
+        assertThat(state().display()).isEqualTo(Display.BYTES);
+        assertThat(state().failure()).containsInstanceOf(ConversionFailure.Corrupt.class);
+    }
+
+    @Test
+    void decodedObjectNeverReplacesValue() {
+        for (Bytes stored : List.of(Samples.secret("hunter2"), Samples.JSON_SECRET)) {
+            model.show(Key.of("/secret" + stored.size()), stored, 7);
+            settle();
+            assertThat(shown()).contains("resourceVersion: \"7\"", "password: '***'");
+            model.setEditable(true);
+            assertThat(shown()).doesNotContain("***");
+            model.showAs(Display.OBJECT);
+            settle();
+            assertThat(state().isEditable()).isFalse();
+            model.showAs(Display.AS_IS);
+            model.setEditable(false);
+            assertThat(shown()).isEmpty();
+            settle();
+            assertThat(model.valueProperty().get()).isEqualTo(stored);
+        }
+    }
+
+    @Test
+    void staleDecodingDoesNotReplaceNextValue() {
+        model.show(Key.of("/a"), Samples.secret("hunter2"));
+        model.show(Key.of("/b"), Bytes.of("text"));
+        settle();
+        assertThat(shown()).isEqualTo("text");
+    }
+}

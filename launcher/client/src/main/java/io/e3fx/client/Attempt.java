@@ -1,0 +1,66 @@
+package io.e3fx.client;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.NoResponseException;
+import io.e3fx.client.transport.NotSentException;
+import java.net.http.HttpConnectTimeoutException;
+import java.util.OptionalInt;
+import javax.net.ssl.SSLException;
+
+/**
+ * A failed attempt to send a request to one endpoint. Immutable.
+ *
+ * @param problem a description, such as {@code connection refused}
+ * @param httpStatus the status of the server error, if the member returned one
+ */
+public record Attempt(Endpoint endpoint, Kind kind, String problem, OptionalInt httpStatus) {
+
+    /** The cause of the failure. */
+    public enum Kind {
+        /** The connection was refused, or the host is unknown. */
+        NOT_CONNECTED,
+        /** The TLS handshake failed: a certificate was rejected, or the server does not use TLS. */
+        NOT_TRUSTED,
+        /** Connecting or waiting for the response timed out. */
+        TIMED_OUT,
+        /** The response was truncated or malformed. */
+        BROKEN,
+        /** The member returned a server error. */
+        FAULT,
+        /** The member reported that the cluster has no quorum. */
+        NO_QUORUM,
+        /** A member of another cluster responded. */
+        OTHER_CLUSTER
+    }
+
+    /** Classifies a failure at an endpoint. */
+    public static Attempt of(Endpoint endpoint, Throwable failure) {
+        OptionalInt status =
+                failure instanceof ServerFaultException fault ? OptionalInt.of(fault.status()) : OptionalInt.empty();
+        return new Attempt(endpoint, kind(failure), FailureText.of(failure), status);
+    }
+
+    private static Kind kind(Throwable failure) {
+        return switch (failure) {
+            case ServerFaultException fault -> fault.lacksQuorum() ? Kind.NO_QUORUM : Kind.FAULT;
+            case OtherClusterException _ -> Kind.OTHER_CLUSTER;
+            case NoResponseException _ -> Kind.TIMED_OUT;
+            case NotSentException e ->
+                switch (e.getCause()) {
+                    case HttpConnectTimeoutException _ -> Kind.TIMED_OUT;
+                    case SSLException _ -> Kind.NOT_TRUSTED;
+                    case ServerFaultException fault -> kind(fault);
+                    case OtherClusterException other -> kind(other);
+                    case NoResponseException silent -> kind(silent);
+                    case null, default -> Kind.NOT_CONNECTED;
+                };
+            default -> Kind.BROKEN;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return endpoint + ": " + problem;
+    }
+}

@@ -1,0 +1,52 @@
+package io.e3fx.client;
+
+import java.time.Duration;
+
+/**
+ * The timeouts and size limits of a client. Immutable.
+ *
+ * @param connectTimeout applies to each connection attempt
+ * @param responseTimeout the wait for response headers. With etcd's defaults, a cluster without quorum returns an error
+ *     after 7 s, which a shorter timeout would hide
+ * @param idleTimeout the longest pause within a body; a watch may be idle for as long as its server responds to pings
+ * @param maxReplyBytes a longer body is treated as a failed response
+ * @param maxEventBytes the limit for one watch event; the default fits an old and a new value of 10 MiB with worst-case
+ *     JSON escaping
+ * @param maxTargetBytes the limit for a request's path and query; members close the connection at slightly over 4 KB
+ */
+public record ClientLimits(
+        Duration connectTimeout,
+        Duration responseTimeout,
+        Duration idleTimeout,
+        long maxReplyBytes,
+        int maxEventBytes,
+        int maxTargetBytes) {
+
+    public ClientLimits {
+        if (connectTimeout.isNegative() || connectTimeout.isZero()) {
+            throw new IllegalArgumentException("connectTimeout must be positive");
+        }
+        if (responseTimeout.isNegative() || responseTimeout.isZero()) {
+            throw new IllegalArgumentException("answerTimeout must be positive");
+        }
+        if (idleTimeout.isNegative() || idleTimeout.isZero()) {
+            throw new IllegalArgumentException("idleTimeout must be positive");
+        }
+        if (maxReplyBytes < 1 || maxEventBytes < 1 || maxTargetBytes < 1) {
+            throw new IllegalArgumentException("sizes must be positive");
+        }
+    }
+
+    /**
+     * Returns timeouts of 2 s (connect), 10 s (response) and 30 s (idle), and limits of 1 GiB per response and 128 MiB
+     * per event.
+     */
+    public static ClientLimits defaults() {
+        return new ClientLimits(
+                Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30), 1L << 30, 128 << 20, 4000);
+    }
+
+    public ClientLimits withTimeouts(Duration connect, Duration response) {
+        return new ClientLimits(connect, response, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
+    }
+}

@@ -1,0 +1,135 @@
+package io.e3fx.client;
+
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.RequestListener;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.transport.Tunnel;
+import io.e3fx.client.tls.TlsFiles;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The options of a client. Immutable.
+ *
+ * @param credentials absent for a guest
+ * @param tls the trusted CAs and client certificate for https ({@link TlsFiles#context()}); absent for Java's default
+ *     trust store and no client certificate
+ * @param certificateUser the common name of the client certificate, which the v3 API uses as the user if there are no
+ *     credentials
+ * @param listener notified when each request starts and ends
+ * @param cluster the only cluster whose responses are accepted; absent to accept any
+ * @param writing decides whether writes are allowed
+ * @param separator the path separator for v3 keys
+ * @param tunnel carries all connections; absent for direct connections
+ */
+public record ClientOptions(
+        ClientLimits limits,
+        Optional<Credentials> credentials,
+        Optional<SSLContext> tls,
+        Optional<String> certificateUser,
+        RequestListener listener,
+        Optional<ClusterIdentity> cluster,
+        WriteRule writing,
+        char separator,
+        Optional<Tunnel> tunnel,
+        Environment environment) {
+
+    /**
+     * Returns options with default limits and trust store, no credentials or listener, and a slash as separator. Allows
+     * writes and accepts any cluster.
+     */
+    public static ClientOptions defaults() {
+        return new ClientOptions(
+                ClientLimits.defaults(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                RequestListener.NONE,
+                Optional.empty(),
+                WriteRule.ALLOWED,
+                '/',
+                Optional.empty(),
+                Environment.SYSTEM);
+    }
+
+    public ClientOptions withLimits(ClientLimits other) {
+        return new ClientOptions(
+                other, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, environment);
+    }
+
+    public ClientOptions withCredentials(Credentials user) {
+        return new ClientOptions(
+                limits,
+                Optional.of(user),
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                environment);
+    }
+
+    public ClientOptions withTls(SSLContext context) {
+        return new ClientOptions(
+                limits,
+                credentials,
+                Optional.of(context),
+                certificateUser,
+                listener,
+                cluster,
+                writing,
+                separator,
+                tunnel,
+                environment);
+    }
+
+    public ClientOptions withCertificateUser(Optional<String> name) {
+        return new ClientOptions(
+                limits, credentials, tls, name, listener, cluster, writing, separator, tunnel, environment);
+    }
+
+    public ClientOptions withListener(RequestListener other) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, other, cluster, writing, separator, tunnel, environment);
+    }
+
+    public ClientOptions withCluster(ClusterIdentity identity) {
+        return new ClientOptions(
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                Optional.of(identity),
+                writing,
+                separator,
+                tunnel,
+                environment);
+    }
+
+    public ClientOptions withWriting(WriteRule rule) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, rule, separator, tunnel, environment);
+    }
+
+    public ClientOptions withTunnel(Optional<Tunnel> other) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, other, environment);
+    }
+
+    public ClientOptions in(Environment other) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, writing, separator, tunnel, other);
+    }
+
+    public Scheduler scheduler() {
+        return environment.scheduler();
+    }
+
+    public ClientOptions withSeparator(char other) {
+        return new ClientOptions(
+                limits, credentials, tls, certificateUser, listener, cluster, writing, other, tunnel, environment);
+    }
+}

@@ -1,0 +1,132 @@
+package io.e3fx.client;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Pins a connection to the first cluster that responds. Clients that use it ({@link ClientOptions#withCluster}) ignore
+ * responses from other clusters, and send a write only to a member that has just confirmed a quorum in this cluster.
+ * Thread-safe; shared by all clients of a connection.
+ *
+ * <p>Clusters are distinguished by ID. A cluster that was restored from a snapshot or bootstrapped again may have the
+ * same ID, but reports a lower index than was seen before. Such a member stays rejected even after its index has caught
+ * up, because the same indexes now denote different changes.
+ */
+public final class ClusterIdentity {
+
+    /**
+     * How long a member stays verified after a response. Too short for another server to take over the port, but long
+     * enough that consecutive writes need no extra check.
+     */
+    static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
+
+    /** A member reported a lower index than the cluster had reported before. */
+    public record Rollback(long fromIndex, long toIndex) {}
+
+    private final String directory;
+    private final Scheduler clock;
+    private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
+    private final Map<Endpoint, Long> verifiedNanos = new ConcurrentHashMap<>();
+    private Optional<String> id = Optional.empty();
+    private long newestIndex;
+    private boolean isRetired;
+
+    /**
+     * Creates an identity that is not pinned yet.
+     *
+     * @param directory a directory that the user may read, since not every user may read the root
+     */
+    public ClusterIdentity(String directory, Scheduler clock) {
+        this.clock = clock;
+        this.directory = directory;
+    }
+
+    /** Returns the cluster ID; absent before the first response. */
+    public synchronized Optional<String> id() {
+        return id;
+    }
+
+    /** Returns the highest index that any member has reported, or 0. */
+    public synchronized long newestIndex() {
+        return newestIndex;
+    }
+
+    /** Notes the index of a watch event, which may be newer than that of every response so far. */
+    public synchronized void committed(long index) {
+        newestIndex = Math.max(newestIndex, index);
+    }
+
+    /** A directory that the user may read. */
+    public String directory() {
+        return directory;
+    }
+
+    /**
+     * Permanently rejects all members if any has been rolled back, since only a new connection may use the restored
+     * cluster. Call this when no member gives an acceptable response.
+     *
+     * @return the first rollback; if absent, the call had no effect
+     */
+    public synchronized Optional<Rollback> retireIfRolledBack() {
+        if (!rollbacks.isEmpty()) {
+            isRetired = true;
+            verifiedNanos.clear();
+        }
+        return rollbacks.values().stream().findFirst();
+    }
+
+    /** Whether a write may be sent to this member. */
+    public boolean isVerified(Endpoint member) {
+        Long since = verifiedNanos.get(member);
+        return since != null && isRecent(since);
+    }
+
+    /** Records that the member has confirmed a quorum. */
+    public void confirmed(Endpoint member) {
+        verifiedNanos.put(member, clock.nanoTime());
+    }
+
+    /** Records that an endpoint did not respond, so it must be verified again before the next write. */
+    public void lost(Endpoint member) {
+        verifiedNanos.remove(member);
+    }
+
+    /**
+     * Checks and records a member's response.
+     *
+     * @param reportedId the cluster ID in the response, if any
+     * @param index the index in the response, if any
+     * @param minIndex the minimum acceptable index; 0 if the response may be stale
+     * @throws OtherClusterException if the member belongs to another cluster or has been rolled back
+     */
+    public synchronized void recordResponse(Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
+            throws OtherClusterException {
+        if (reportedId.isPresent() && id.isPresent() && !reportedId.equals(id)) {
+            throw new OtherClusterException("cluster ID mismatch: got " + reportedId.get() + ", expected " + id.get());
+        }
+        if (index.isPresent() && index.getAsLong() < minIndex) {
+            rollbacks.putIfAbsent(member, new Rollback(minIndex, index.getAsLong()));
+            verifiedNanos.remove(member);
+        }
+        if (isRetired || rollbacks.containsKey(member)) {
+            Rollback rollback =
+                    rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
+            throw new OtherClusterException(
+                    "the cluster was rolled back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
+        }
+        id = id.or(() -> reportedId);
+        newestIndex = Math.max(newestIndex, index.orElse(0));
+        verifiedNanos.computeIfPresent(member, (_, since) -> isRecent(since) ? clock.nanoTime() : since);
+    }
+
+    private boolean isRecent(long sinceNanos) {
+        return clock.nanoTime() - sinceNanos < VERIFICATION_TTL.toNanos();
+    }
+}

@@ -1,0 +1,31 @@
+package io.e3fx.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/**
+ * A user name and password. Immutable.
+ *
+ * @param user must not contain a colon, which is the delimiter in HTTP Basic authentication
+ * @param password never included in the string form
+ */
+public record Credentials(String user, String password) {
+
+    public Credentials {
+        if (user.isEmpty() || user.contains(":")) {
+            throw new IllegalArgumentException("the user name must not be empty or contain a colon: " + user);
+        }
+    }
+
+    /** Returns the {@code Authorization} header value for Basic authentication. */
+    public String header() {
+        byte[] pair = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+        return "Basic " + Base64.getEncoder().encodeToString(pair);
+    }
+
+    /** Omits the password. */
+    @Override
+    public String toString() {
+        return "Credentials[user=" + user + "]";
+    }
+}

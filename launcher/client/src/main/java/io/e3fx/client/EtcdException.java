@@ -1,0 +1,101 @@
+package io.e3fx.client;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A failed request, from the transport to the view-model. Failures with the same reason and details are equal, so that a poll
+ * that keeps failing does not count as a change.
+ */
+public abstract sealed class EtcdException extends Exception
+        permits RejectedException,
+                UnavailableException,
+                OutcomeUnknownException,
+                UnexpectedReplyException,
+                ClientException {
+    private static final long serialVersionUID = 1L;
+
+    /** Why a request failed. Except after {@link #OUTCOME_UNKNOWN} and {@link #NO_SPACE}, nothing was changed. */
+    public enum Reason {
+        NOT_FOUND,
+        /** The revision is no longer available, or a watch cannot resume from it. */
+        COMPACTED,
+        /** A permission is missing, or the login has failed. */
+        PERMISSION_DENIED,
+        /** The client did not send a write, because the connection is read-only. */
+        READ_ONLY,
+        LEASE_NOT_FOUND,
+        /** The quota is exceeded. etcd applies the transaction that exceeds it, and returns this error anyway. */
+        NO_SPACE,
+        /** Any other error of the API. */
+        REJECTED,
+        UNREACHABLE,
+        NO_QUORUM,
+        /** The endpoint now belongs to a different cluster. */
+        OTHER_CLUSTER,
+        /** The cluster is at an earlier revision than before, as after a restore. */
+        ROLLED_BACK,
+        /** The server does not offer the API. */
+        NOT_ETCD,
+        OUTCOME_UNKNOWN,
+        /** A read has exceeded the caller's bounds. */
+        TOO_LARGE,
+        /** A bug in this program. */
+        INTERNAL
+    }
+
+    private final Reason reason;
+
+    EtcdException(Reason reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    EtcdException(Reason reason, String message, Throwable cause) {
+        super(message, cause);
+        this.reason = reason;
+    }
+
+    public final Reason reason() {
+        return reason;
+    }
+
+    public final boolean is(Reason expected) {
+        return reason == expected;
+    }
+
+    /** The technical description: endpoints and their responses. */
+    public final String details() {
+        return String.valueOf(getMessage());
+    }
+
+    /** Whether the cluster requires a user, or has rejected the password. */
+    public final boolean needsLogin() {
+        return this instanceof RejectedException rejected && rejected.error().needsLogin();
+    }
+
+    /** Whether the password may be missing or wrong. An HTTP 401 with an error code also stands for a missing permission. */
+    public final boolean mayNeedLogin() {
+        return needsLogin()
+                || (is(Reason.PERMISSION_DENIED)
+                        && this instanceof RejectedException rejected
+                        && rejected.error().errorCode().isPresent());
+    }
+
+    /** Whether the same request may soon succeed. */
+    public final boolean isTransient() {
+        return is(Reason.UNREACHABLE) || is(Reason.NO_QUORUM);
+    }
+
+    @Override
+    public final boolean equals(@Nullable Object other) {
+        return other instanceof EtcdException failure
+                && failure.is(reason)
+                && failure.details().equals(details());
+    }
+
+    @Override
+    public final int hashCode() {
+        return Objects.hash(reason, details());
+    }
+}

@@ -1,0 +1,188 @@
+package io.e3fx.client;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The bytes of an etcd key, and its place in the tree of prefixes. A directory is named like a key: {@code /a} holds the
+ * keys that begin with {@code /a/}. The root holds all keys, with or without a leading separator. Immutable.
+ *
+ * @param bytes the exact key; empty for the root, since no key is empty
+ * @param separator where the tree splits the key; one of {@link #SEPARATORS}
+ * @param isOwn whether this is the key {@code /a} as it is listed inside the directory {@code /a}
+ */
+public record Key(Bytes bytes, char separator, boolean isOwn) implements Comparable<Key> {
+
+    /** The default separator, and the only one of the v2 API. */
+    public static final char SLASH = '/';
+
+    /** The separators that a user may select, the default first. */
+    public static final String SEPARATORS = "/:.-_|#";
+
+    /** The directory of all keys. */
+    public static final Key ROOT = new Key(Bytes.EMPTY, SLASH, false);
+
+    private static final String ROOT_TEXT = "/";
+
+    public Key {
+        if (SEPARATORS.indexOf(separator) < 0) {
+            throw new IllegalArgumentException("invalid separator: " + separator);
+        }
+        if (bytes.isEmpty()) {
+            separator = SLASH;
+            isOwn = false;
+        }
+    }
+
+    public static Key of(Bytes bytes, char separator) {
+        return new Key(bytes, separator, false);
+    }
+
+    /** The key with this literal text, split at slashes; {@code /} is the root. */
+    public static Key of(String text) {
+        return text.equals(ROOT_TEXT) ? ROOT : of(Bytes.of(text), SLASH);
+    }
+
+    /**
+     * The key or directory that a user has typed; the inverse of {@link #toString}. Outside of quotes, surrounding whitespace
+     * and a trailing separator are dropped.
+     */
+    public static Key parse(String typed, char separator) {
+        String text = typed.strip();
+        if (text.equals(ROOT_TEXT)) {
+            return ROOT;
+        }
+        boolean isOpen = text.length() > 1 && text.charAt(text.length() - 1) == separator;
+        return of(Bytes.parse(isOpen ? text.substring(0, text.length() - 1) : text), separator);
+    }
+
+    public boolean isRoot() {
+        return bytes.isEmpty();
+    }
+
+    /** Returns the prefix of all keys in this directory. */
+    public Bytes prefix() {
+        return isRoot() ? bytes : bytes.concat(Bytes.of(String.valueOf(separator)));
+    }
+
+    /** The key that has the name of this directory, as a child of it. */
+    public Key own() {
+        return new Key(bytes, separator, true);
+    }
+
+    /** The directory that lists this key; the root is its own parent. */
+    public Key parent() {
+        return of(isOwn ? bytes : bytes.slice(0, Math.max(0, bytes.lastIndexOf(separator))), separator);
+    }
+
+    /** The directories above this key, from the root down. */
+    public List<Key> ancestors() {
+        List<Key> above = new ArrayList<>();
+        for (Key key = this; !key.isRoot(); key = key.parent()) {
+            above.add(key.parent());
+        }
+        return above.reversed();
+    }
+
+    /** The child of this directory with that name; in the root it gets a leading slash. */
+    public Key child(String name) {
+        return of((isRoot() ? Bytes.of(ROOT_TEXT) : prefix()).concat(Bytes.of(name)), separator);
+    }
+
+    /** Returns the direct child of the given ancestor that equals or contains this key. */
+    public Key childOf(Key directory) {
+        int end = bytes.indexOf(separator, directory.bytes.size() + 1);
+        if (end >= 0) {
+            return of(bytes.slice(0, end), separator);
+        }
+        return isOwn && !bytes.equals(directory.bytes) ? parent() : this;
+    }
+
+    /** Whether this is the directory itself or anything in it. */
+    public boolean isAtOrBelow(Key directory) {
+        if (directory.isRoot() || equals(directory)) {
+            return true;
+        }
+        int end = directory.bytes.size();
+        return !directory.isOwn
+                && separator == directory.separator
+                && bytes.startsWith(directory.bytes)
+                && (bytes.size() == end || bytes.has(end, separator));
+    }
+
+    /** The bytes after the last separator. */
+    public Bytes name() {
+        return bytes.slice(bytes.lastIndexOf(separator) + 1, bytes.size());
+    }
+
+    /**
+     * Returns the key with the same name in another directory.
+     *
+     * @param rootSeparator the separator of the target tree, used if the directory is the root
+     */
+    public Key in(Key directory, char rootSeparator) {
+        if (!directory.isRoot()) {
+            return of(directory.prefix().concat(name()), directory.separator);
+        }
+        boolean hasSeparator = rootSeparator == separator ? bytes.has(0, separator) : rootSeparator == SLASH;
+        String front = hasSeparator || name().isEmpty() ? String.valueOf(rootSeparator) : "";
+        return of(Bytes.of(front).concat(name()), rootSeparator);
+    }
+
+    /** Returns this key's path after renaming the source to the target. The key must be at or below the source. */
+    public Key moved(Key source, Key target) {
+        if (equals(source)) {
+            return target;
+        }
+        if (source.isRoot() && target.isRoot()) {
+            return this;
+        }
+        if (bytes.equals(source.bytes)) {
+            return target.isRoot() ? in(target, separator) : target.own();
+        }
+        int start = source.bytes.size() + (bytes.has(source.bytes.size(), separator) ? 1 : 0);
+        Bytes rest = bytes.slice(start, bytes.size());
+        if (target.isRoot()) {
+            Bytes front = Bytes.of(separator == SLASH || rest.isEmpty() ? String.valueOf(separator) : "");
+            return new Key(front.concat(rest), separator, isOwn);
+        }
+        return new Key(target.prefix().concat(rest.replace(separator, target.separator)), target.separator, isOwn);
+    }
+
+    /** Returns the label of this key in the tree, which is unique among its siblings. */
+    public String label() {
+        if (isOwn) {
+            return "(" + parent().label() + ")";
+        }
+        Bytes name = bytes.lastIndexOf(separator) > 0 ? name() : bytes;
+        if (name.isEmpty() || name.has(0, '(') || name.equals(Bytes.of(ROOT_TEXT))) {
+            return isRoot() ? ROOT_TEXT : name.quoted();
+        }
+        return name.toString();
+    }
+
+    /** The exact key for other programs, or {@link #toString} if a clipboard or a text field would change it. */
+    public String text() {
+        String text = bytes.text();
+        return isRoot() || !bytes.isText() || text.chars().anyMatch(Character::isISOControl) ? toString() : text;
+    }
+
+    @Override
+    public int compareTo(Key other) {
+        int order = bytes.compareTo(other.bytes);
+        if (order == 0) {
+            order = Character.compare(separator, other.separator);
+        }
+        return order != 0 ? order : Boolean.compare(isOwn, other.isOwn);
+    }
+
+    /** The whole key for display, quoted if it could be mistaken for another one. */
+    @Override
+    public String toString() {
+        String text = bytes.toString();
+        if (isRoot()) {
+            return ROOT_TEXT;
+        }
+        return text.equals(ROOT_TEXT) || name().isEmpty() ? bytes.quoted() : text;
+    }
+}

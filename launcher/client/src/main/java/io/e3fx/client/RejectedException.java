@@ -1,0 +1,48 @@
+package io.e3fx.client;
+
+import io.e3fx.client.transport.Endpoint;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/** The request was rejected by the rules of the API. Nothing was changed, and a retry would be rejected too. */
+public final class RejectedException extends EtcdException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient EtcdError error;
+    private final transient Optional<Endpoint> endpoint;
+
+    public RejectedException(EtcdError error, Endpoint endpoint) {
+        this(error, Optional.of(endpoint));
+    }
+
+    /** A rejection by the client itself. */
+    public RejectedException(EtcdError error) {
+        this(error, Optional.empty());
+    }
+
+    private RejectedException(EtcdError error, Optional<Endpoint> endpoint) {
+        super(error.is(Reason.NO_QUORUM) ? Reason.REJECTED : error.reason(), error.toString());
+        this.error = error;
+        this.endpoint = endpoint;
+    }
+
+    public static RejectedException notFound(Key key) {
+        return new RejectedException(new EtcdError(
+                Reason.NOT_FOUND,
+                404,
+                OptionalInt.empty(),
+                "Key not found",
+                Optional.of(key.toString()),
+                OptionalLong.empty()));
+    }
+
+    public EtcdError error() {
+        return error;
+    }
+
+    /** The endpoint that responded; absent if the client itself has rejected the request. */
+    public Optional<Endpoint> endpoint() {
+        return endpoint;
+    }
+}

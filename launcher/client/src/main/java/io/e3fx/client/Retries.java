@@ -1,0 +1,159 @@
+package io.e3fx.client;
+
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.EtcdException.Reason;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats requests while the cluster is unavailable, and resolves the unknown outcome of a write: it reads whether the write
+ * was applied, and if not, sends it again. A request may be delayed, so "not applied yet" is never reported as a failure. The
+ * guards let only one of two attempts succeed, and a rejected repetition is followed by another read. Immutable.
+ */
+public final class Retries {
+
+    @FunctionalInterface
+    public interface Call<T> {
+        /** Sends the request and waits for the response. */
+        T call() throws EtcdException, InterruptedException;
+    }
+
+    private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(3);
+
+    /** An election takes seconds, the restart of a member longer. */
+    private static final Duration TASK_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final long FIRST_PAUSE_MILLIS = 5;
+    private static final long MAX_PAUSE_MILLIS = 500;
+
+    private final Scheduler scheduler;
+    private final Duration timeout;
+    private final boolean awaitsCluster;
+    private final BooleanSupplier isCancelled;
+
+    private Retries(Scheduler scheduler, Duration timeout, boolean awaitsCluster, BooleanSupplier isCancelled) {
+        this.scheduler = scheduler;
+        this.timeout = timeout;
+        this.awaitsCluster = awaitsCluster;
+        this.isCancelled = isCancelled;
+    }
+
+    /** For a user who is waiting: fails at once if nothing was sent, and otherwise tries for a few seconds. */
+    public static Retries brief(Scheduler scheduler) {
+        return new Retries(scheduler, BRIEF_TIMEOUT, false, () -> false);
+    }
+
+    /** For a background task: tries each request for a minute, or until the task is cancelled. */
+    public static Retries forTask(Scheduler scheduler, BooleanSupplier isCancelled) {
+        return new Retries(scheduler, TASK_TIMEOUT, true, isCancelled);
+    }
+
+    /** The same timeout for reads that complete a write, which are repeated even if a user is waiting. */
+    public Retries awaiting() {
+        return new Retries(scheduler, timeout, true, isCancelled);
+    }
+
+    /** Sends a read. */
+    public <T> T read(Call<T> read) throws EtcdException, InterruptedException {
+        return awaitsCluster ? repeat(read, new Backoff()) : read.call();
+    }
+
+    /** Sends a request that may be applied twice, or a read that completes a write. */
+    public <T> T repeat(Call<T> request) throws EtcdException, InterruptedException {
+        return repeat(request, new Backoff());
+    }
+
+    /**
+     * Sends a write.
+     *
+     * @param isApplied distinguishes a successful response from a conflict
+     * @param lookup reads the result of an earlier attempt; absent if none has been applied so far
+     * @param isGuarded whether a second attempt is rejected once the first was applied; an unguarded write is never
+     *     resent
+     * @throws OutcomeUnknownException if the outcome could not be resolved in time
+     */
+    public <T> T write(Call<T> write, Predicate<T> isApplied, Call<Optional<T>> lookup, boolean isGuarded)
+            throws EtcdException, InterruptedException {
+
+        Backoff backoff = new Backoff();
+        @Nullable OutcomeUnknownException unknown = null;
+        while (true) {
+            T response;
+            try {
+                response = write.call();
+            } catch (UnavailableException unsent) {
+                if ((unknown != null || awaitsCluster) && isTransient(unsent) && backoff.pause()) {
+                    continue;
+                }
+                throw unknown != null ? unknown : unsent;
+            } catch (OutcomeUnknownException lost) {
+                unknown = lost;
+                Optional<T> applied = lookUp(lookup, lost, backoff);
+                if (applied.isEmpty() && isGuarded && backoff.pause()) {
+                    continue;
+                }
+                return applied.orElseThrow(() -> lost);
+            } catch (RejectedException rejected) {
+                if (rejected.is(Reason.NO_SPACE)) {
+                    unknown = new OutcomeUnknownException(rejected.endpoint().orElseThrow(), rejected.error());
+                }
+                if (unknown == null) {
+                    throw rejected;
+                }
+                return lookUp(lookup, unknown, backoff).orElseThrow(() -> rejected);
+            }
+            return unknown == null || isApplied.test(response)
+                    ? response
+                    : lookUp(lookup, unknown, backoff).orElse(response);
+        }
+    }
+
+    private <T> Optional<T> lookUp(Call<Optional<T>> lookup, OutcomeUnknownException unknown, Backoff backoff)
+            throws OutcomeUnknownException, InterruptedException {
+        try {
+            return repeat(lookup, backoff);
+        } catch (EtcdException failure) {
+            unknown.addSuppressed(failure);
+            throw unknown;
+        }
+    }
+
+    private <T> T repeat(Call<T> request, Backoff backoff) throws EtcdException, InterruptedException {
+        while (true) {
+            try {
+                return request.call();
+            } catch (UnavailableException | OutcomeUnknownException failure) {
+                if (!isTransient(failure) || !backoff.pause()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    private static boolean isTransient(EtcdException failure) {
+        return !(failure instanceof UnavailableException unavailable)
+                || !unavailable.attempts().stream().allMatch(attempt -> attempt.kind() == Attempt.Kind.OTHER_CLUSTER);
+    }
+
+    /** The pauses between the attempts of one request. The timeout begins with the first. Confined to one thread. */
+    private final class Backoff {
+        private long pauseMillis;
+        private long startNanos;
+
+        /** Waits and returns true, unless the time is up or the work was cancelled. */
+        boolean pause() throws InterruptedException {
+            if (pauseMillis == 0) {
+                startNanos = scheduler.nanoTime();
+            }
+            if (isCancelled.getAsBoolean() || scheduler.nanoTime() - startNanos > timeout.toNanos()) {
+                return false;
+            }
+            pauseMillis = Math.clamp(2 * pauseMillis, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+            scheduler.sleep(Duration.ofMillis(pauseMillis));
+            return true;
+        }
+    }
+}

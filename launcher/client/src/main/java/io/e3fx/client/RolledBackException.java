@@ -1,0 +1,19 @@
+package io.e3fx.client;
+
+/** The cluster is at an earlier revision than before, so the connection can no longer be used. */
+public final class RolledBackException extends ClientException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ClusterIdentity.Rollback rollback;
+
+    public RolledBackException(ClusterIdentity.Rollback rollback) {
+        super(
+                Reason.ROLLED_BACK,
+                "the index was rolled back from " + rollback.fromIndex() + " to " + rollback.toIndex());
+        this.rollback = rollback;
+    }
+
+    public ClusterIdentity.Rollback rollback() {
+        return rollback;
+    }
+}

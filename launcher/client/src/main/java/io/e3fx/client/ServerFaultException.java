@@ -1,0 +1,39 @@
+package io.e3fx.client;
+
+import java.io.IOException;
+
+/** A member responded with a server error: HTTP status 500 or above. */
+public final class ServerFaultException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final boolean lacksQuorum;
+
+    /** Creates an exception for a response that is not an etcd API error. */
+    public ServerFaultException(int status, String problem) {
+        super(problem);
+        this.status = status;
+        this.lacksQuorum = false;
+    }
+
+    /** Creates an exception for an etcd API error. */
+    public ServerFaultException(EtcdError error) {
+        this(error, error.toString());
+    }
+
+    /** Uses a custom message, for the v3 API, which has no error codes to show. */
+    public ServerFaultException(EtcdError error, String problem) {
+        super(problem);
+        this.status = error.httpStatus();
+        this.lacksQuorum = error.is(EtcdException.Reason.NO_QUORUM);
+    }
+
+    int status() {
+        return status;
+    }
+
+    boolean lacksQuorum() {
+        return lacksQuorum;
+    }
+}

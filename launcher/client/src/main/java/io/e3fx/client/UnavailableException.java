@@ -1,0 +1,33 @@
+package io.e3fx.client;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * No endpoint gave a usable response. Nothing was changed, so a retry is safe: a read failed at every endpoint, or a
+ * write could not be sent to any.
+ */
+public final class UnavailableException extends EtcdException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<Attempt> attempts;
+
+    public UnavailableException(List<Attempt> attempts, Throwable cause) {
+        super(reasonOf(attempts), attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")), cause);
+        this.attempts = List.copyOf(attempts);
+    }
+
+    private static Reason reasonOf(List<Attempt> attempts) {
+        List<Attempt.Kind> kinds = attempts.stream().map(Attempt::kind).toList();
+        if (kinds.contains(Attempt.Kind.NO_QUORUM)) {
+            return Reason.NO_QUORUM;
+        }
+        return kinds.contains(Attempt.Kind.OTHER_CLUSTER) ? Reason.OTHER_CLUSTER : Reason.UNREACHABLE;
+    }
+
+    /** The endpoints that were tried, in that order, and what went wrong with each. */
+    public List<Attempt> attempts() {
+        return attempts;
+    }
+}

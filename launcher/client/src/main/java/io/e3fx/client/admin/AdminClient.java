@@ -1,0 +1,174 @@
+package io.e3fx.client.admin;
+
+import io.e3fx.json.JsonObject;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.admin.MemberFault.Effect;
+import io.e3fx.client.http.Response;
+import io.e3fx.client.http.Failover;
+import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Transport;
+import io.e3fx.client.v2.V2Client;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A client for the e3fx admin API of a member (docs/administration.md). Thread-safe; blocks and throws as {@link
+ * V2Client} does.
+ */
+public final class AdminClient implements AutoCloseable {
+
+    private static final String PATH = "/e3fx/v1/admin/";
+
+    private final Transport transport;
+    private final Failover failover;
+
+    /**
+     * Creates a client for one member.
+     *
+     * @param member the member's client URL
+     * @param token the content of the member's {@code admin-token} file, which changes with each start
+     */
+    public AdminClient(Endpoint member, String token, ClientLimits limits) {
+        this.transport = new Transport(ClientOptions.defaults().withLimits(limits), Optional.of("Bearer " + token));
+        this.failover = new Failover(List.of(member), transport, (_, response) -> response.error(_ -> Reason.REJECTED));
+    }
+
+    /**
+     * Transfers leadership to this member and waits until it is ready.
+     *
+     * @throws RejectedException with HTTP status 409 if there is no leader or this member lags too far behind
+     * @throws OutcomeUnknownException if it is unknown whether leadership was transferred
+     */
+    public void lead() throws EtcdException, InterruptedException {
+        var _ = failover.execute(Request.of(Request.Method.POST, PATH + "leader"), Response::text);
+    }
+
+    /**
+     * Takes a snapshot that includes all committed writes, and returns its temporary location on the member.
+     *
+     * @throws RejectedException with HTTP status 409 if the member has no quorum
+     */
+    public Path snapshot() throws EtcdException, InterruptedException {
+        Request request = Request.of(Request.Method.POST, PATH + "snapshot").query("quorum", "true");
+        return execute(request, json -> Path.of(json.require("file", String.class)));
+    }
+
+    /** Commits a log entry that changes no key or revision, and returns when this member has applied it. */
+    public void barrier() throws EtcdException, InterruptedException {
+        var _ = failover.execute(Request.of(Request.Method.POST, PATH + "barrier"), Response::text);
+    }
+
+    /** The member's own view of the consensus. Needs no quorum. */
+    public RaftStatus raft() throws EtcdException, InterruptedException {
+        JsonObject raft = execute(Request.get(PATH + "raft"), json -> json);
+        return new RaftStatus(
+                raft.text("member"),
+                Optional.of(raft.text("leader")).filter(id -> !id.isEmpty()),
+                raft.number("raftTerm"),
+                raft.object("log").number("flushedIndex"),
+                raft.object("log").number("committedIndex"),
+                raft.object("log").number("appliedIndex"),
+                raft.texts("voters"),
+                raft.texts("learners"));
+    }
+
+    /** The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled. */
+    public Optional<String> unprotectedKeyspace() throws EtcdException, InterruptedException {
+        return execute(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
+    }
+
+    /** The size of the v3 store, its quota and the alarms, as this member has applied them. */
+    public SpaceQuota quota() throws EtcdException, InterruptedException {
+        return execute(
+                Request.get(PATH + "quota"),
+                json -> new SpaceQuota(
+                        json.number("usedBytes"), json.number("quotaBytes"), json.list("alarms", String.class)));
+    }
+
+    /**
+     * Returns the injected faults.
+     *
+     * @throws RejectedException with HTTP status 409 if the member was started without {@code --fault-injection}
+     */
+    public MemberFaults faults() throws EtcdException, InterruptedException {
+        return execute(Request.get(PATH + "faults"));
+    }
+
+    /**
+     * Injects an additional fault between this member and all its peers, in both directions. Injecting the same fault
+     * again only resets its expiry.
+     *
+     * @param duration the time until the fault expires, from 1 ms to 1 h
+     * @throws RejectedException with HTTP status 409 if the member was started without {@code --fault-injection}, or
+     *     already has 64 faults
+     */
+    public MemberFaults inject(Effect effect, Duration duration) throws EtcdException, InterruptedException {
+        Request request = Request.of(Request.Method.POST, PATH + "faults");
+        Request complete = switch (effect) {
+            case Effect.Drop() -> request.query("effect", "drop");
+            case Effect.Refuse() -> request.query("effect", "refuse");
+            case Effect.Delay(Duration by) ->
+                request.query("effect", "delay").query("delayMillis", Long.toString(by.toMillis()));
+        };
+        return execute(complete.query("lastingMillis", Long.toString(duration.toMillis())));
+    }
+
+    /** Removes all faults except the clock shift. Rejected in the same cases as {@link #faults}. */
+    public MemberFaults heal() throws EtcdException, InterruptedException {
+        return execute(Request.of(Request.Method.DELETE, PATH + "faults"));
+    }
+
+    /**
+     * Sets the offset of the clock that timestamps requests. Rejected in the same cases as {@link #faults}.
+     *
+     * @param shift positive or negative; zero resets the clock
+     */
+    public MemberFaults shiftClock(Duration shift) throws EtcdException, InterruptedException {
+        return execute(
+                Request.of(Request.Method.POST, PATH + "clock").query("shiftMillis", Long.toString(shift.toMillis())));
+    }
+
+    private MemberFaults execute(Request request) throws EtcdException, InterruptedException {
+        return execute(
+                request,
+                json -> new MemberFaults(
+                        json.list("faults", JsonObject.class).stream()
+                                .map(AdminClient::fault)
+                                .toList(),
+                        Duration.ofMillis(json.number("clockShiftMillis"))));
+    }
+
+    private <T> T execute(Request request, Function<JsonObject, T> decoder) throws EtcdException, InterruptedException {
+        return failover.execute(request, response -> response.object(decoder)).value();
+    }
+
+    private static MemberFault fault(JsonObject json) {
+        Effect effect = switch (json.text("effect")) {
+            case "drop" -> new Effect.Drop();
+            case "refuse" -> new Effect.Refuse();
+            case "delay" -> new Effect.Delay(Duration.ofMillis(json.number("delayMillis")));
+            case String other -> throw new IllegalArgumentException("unknown fault effect '" + other + "'");
+        };
+        String direction = json.get("direction", String.class).orElse("both").toUpperCase(Locale.ROOT);
+        return new MemberFault(
+                effect,
+                json.get("peer", String.class),
+                MemberFault.Direction.valueOf(direction),
+                Duration.ofMillis(json.number("remainingMillis")));
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+    }
+}

@@ -1,0 +1,30 @@
+package io.e3fx.client.admin;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One member's view of the consensus. IDs are hexadecimal, indexes are those of the Raft log. Immutable.
+ *
+ * @param flushedIndex the last entry that the member has fsynced
+ */
+public record RaftStatus(
+        String memberId,
+        Optional<String> leaderId,
+        long raftTerm,
+        long flushedIndex,
+        long committedIndex,
+        long appliedIndex,
+        List<String> voterIds,
+        List<String> learnerIds) {
+
+    public RaftStatus {
+        voterIds = List.copyOf(voterIds);
+        learnerIds = List.copyOf(learnerIds);
+    }
+
+    /** Whether the member considers itself the leader. */
+    public boolean isLeader() {
+        return leaderId.equals(Optional.of(memberId));
+    }
+}

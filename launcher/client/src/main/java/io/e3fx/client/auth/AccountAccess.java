@@ -1,0 +1,19 @@
+package io.e3fx.client.auth;
+
+import io.e3fx.client.EtcdException;
+/** The users and roles of a cluster. Thread-safe; blocks as {@code ClusterClient} does. */
+public interface AccountAccess {
+
+    Accounts read() throws EtcdException, InterruptedException;
+
+    /**
+     * Reads which keys the user may write. Do not poll it: etcd writes each read of a user or a role to the Raft log. The v2
+     * API does not show users their own roles.
+     */
+    default WritableKeys writableKeys() throws EtcdException, InterruptedException {
+        return WritableKeys.ALL;
+    }
+
+    /** Applies a change. Requires the root role while authentication is enabled. */
+    void apply(AccountChange change) throws EtcdException, InterruptedException;
+}

@@ -1,0 +1,19 @@
+package io.e3fx.client.auth;
+
+import java.util.List;
+
+/**
+ * A role and its permissions. Immutable.
+ *
+ * @param name the role {@link #ROOT} allows everything, regardless of its permissions
+ * @param permissions at most one per set of keys
+ */
+public record Role(String name, List<Permission> permissions) {
+
+    /** The name of the superuser role, and of the user that must have it while authentication is enabled. */
+    public static final String ROOT = "root";
+
+    public Role {
+        permissions = List.copyOf(permissions);
+    }
+}

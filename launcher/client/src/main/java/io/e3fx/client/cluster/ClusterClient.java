@@ -1,0 +1,94 @@
+package io.e3fx.client.cluster;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.Retries;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException.Reason;
+import java.util.List;
+
+/**
+ * A client for the keys and members of one cluster, over either etcd API. Thread-safe. Requests block, throw a subclass
+ * of {@link EtcdException} on failure, and throw {@link InterruptedException} if the calling thread is interrupted; an
+ * interrupted write may have been applied.
+ *
+ * <p>Endpoints are tried in turn, starting with the one that last responded. A read fails over whenever an endpoint
+ * gives no usable response; a write only if it was definitely not sent.
+ */
+public interface ClusterClient extends AutoCloseable {
+
+    /** The endpoints, in the order given. */
+    List<Endpoint> endpoints();
+
+    /**
+     * Sets the endpoints for later requests. The endpoint that last responded is still tried first if it is among them.
+     *
+     * @param endpoints at least one endpoint of the same cluster
+     */
+    void useEndpoints(List<Endpoint> endpoints);
+
+    /**
+     * Returns a client for one member, which need not be among the endpoints. It shares this client's connections and
+     * is closed with it.
+     */
+    ClusterClient via(Endpoint endpoint);
+
+    /** Returns access to the keys with {@linkplain Retries#brief brief retries}, valid until this client is closed. */
+    KeyAccess keys();
+
+    /**
+     * Watches a directory recursively. The caller closes the stream.
+     *
+     * @param since the first index to report; 0 for only future changes
+     * @throws RejectedException with {@link Reason#COMPACTED}, here or from the stream, if that index is no
+     *     longer in the history
+     */
+    WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException;
+
+    /**
+     * Finds a member with quorum by a linearizable read. The reply's {@code etcdIndex} is current, and later responses
+     * from that member are at least as recent.
+     *
+     * @throws UnavailableException if there is no such member
+     */
+    Reply<Boolean> confirm() throws EtcdException, InterruptedException;
+
+    /** All members, in the order of their IDs. */
+    Reply<List<Member>> members() throws EtcdException, InterruptedException;
+
+    /** Returns the statistics of the responding member. Use {@link #via} to select one. */
+    Reply<MemberStats> stats() throws EtcdException, InterruptedException;
+
+    /**
+     * Tests whether a key or directory exists. For the connection's start directory, this is the cheapest way to get a
+     * member's indexes. The reply for a missing key may lack the Raft index and term.
+     */
+    Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException;
+
+    /**
+     * Returns the index of the newest change that a member has applied, at a cost independent of the number of keys.
+     *
+     * @param directory any directory that the user may read
+     */
+    long newestIndex(Key directory) throws EtcdException, InterruptedException;
+
+    /**
+     * Counts the readable keys below a directory at one member, without a quorum. Expensive: v3 walks the index of the whole
+     * range, and v2 lists up to a limit. The count includes all changes up to the reply's {@code etcdIndex}.
+     */
+    Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException;
+
+    /** Returns access to users and roles, valid until this client is closed. */
+    AccountAccess accounts();
+
+    /** Aborts all requests in flight. Does nothing for a client created by {@link #via}. */
+    @Override
+    void close();
+}

@@ -1,0 +1,107 @@
+package io.e3fx.client.cluster;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.Reply;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Polls members for their status, and determines the leader. Thread-safe; requests block. */
+public record MemberPoller(ClusterClient client, Scheduler scheduler) {
+
+    private static final Duration INTERVAL_WITHOUT_LEADER = Duration.ofMillis(100);
+
+    /** About the duration of an election in a local cluster. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** A member's own view of its role, which is stale if it was deposed and has not noticed. */
+    public interface Claim {
+        boolean isLeader();
+
+        OptionalLong raftTerm();
+    }
+
+    /** A response to a status request. In the v2 API it has no term or indexes: see {@link MemberPoller#withIndexes}. */
+    public record Response(Reply<MemberStats> stats, Duration latency) implements Claim {
+
+        public String memberId() {
+            return stats.value().id();
+        }
+
+        @Override
+        public boolean isLeader() {
+            return stats.value().role() == MemberStats.Role.LEADER
+                    && stats.value().leaderId().isPresent();
+        }
+
+        @Override
+        public OptionalLong raftTerm() {
+            return stats.raftTerm();
+        }
+    }
+
+    /** The member that claims leadership in the highest term; the first of them if the terms are unknown. */
+    public static <T extends Claim> Optional<T> leader(List<T> members) {
+        return members.stream()
+                .filter(Claim::isLeader)
+                .max(Comparator.comparingLong(member -> member.raftTerm().orElse(0)));
+    }
+
+    /** Absent if no member of the cluster responds at the address. Reads no key. */
+    public Optional<Response> poll(Endpoint address) throws InterruptedException {
+        try {
+            Instant start = scheduler.instant();
+            // A learner serves Status, but not MemberList.
+            Reply<MemberStats> stats = client.via(address).stats();
+            return Optional.of(new Response(stats, Duration.between(start, scheduler.instant())));
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Adds the member's current term and indexes to its response, by reading a key. */
+    public Response withIndexes(Endpoint address, Response response, Key readable)
+            throws EtcdException, InterruptedException {
+        Reply<MemberStats> stats = response.stats();
+        Reply<?> read = client.via(address).exists(readable);
+        OptionalLong raftIndex = read.raftIndex().isPresent() ? read.raftIndex() : stats.raftIndex();
+        return new Response(
+                new Reply<>(stats.value(), read.etcdIndex(), raftIndex, read.raftTerm(), stats.clusterId(), address),
+                response.latency());
+    }
+
+    /** Reports the address of the first leader and of each different one, until the thread is interrupted. */
+    public void watchLeader(Supplier<List<Endpoint>> members, Consumer<Endpoint> listener) throws InterruptedException {
+        Optional<Endpoint> last = Optional.empty();
+        while (true) {
+            List<Endpoint> addresses = members.get();
+            // A leader steps down when it loses its quorum, so a stable cluster needs only one request per round.
+            Optional<Endpoint> leader =
+                    findLeader(last.filter(addresses::contains).stream().toList());
+            if (leader.isEmpty()) {
+                leader = findLeader(addresses);
+            }
+            if (leader.isPresent() && !leader.equals(last)) {
+                last = leader;
+                listener.accept(leader.get());
+            }
+            scheduler.sleep(leader.isPresent() ? INTERVAL : INTERVAL_WITHOUT_LEADER);
+        }
+    }
+
+    private Optional<Endpoint> findLeader(List<Endpoint> addresses) throws InterruptedException {
+        List<Response> responses = FanOut.poll(scheduler, addresses, this::poll).stream()
+                .flatMap(Optional::stream)
+                .toList();
+        return leader(responses).map(response -> response.stats().endpoint());
+    }
+}

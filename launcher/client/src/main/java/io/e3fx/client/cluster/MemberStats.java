@@ -1,0 +1,45 @@
+package io.e3fx.client.cluster;
+
+import io.e3fx.client.maintenance.Maintenance;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A member's own statistics ({@code /v2/stats/self}), which may be stale without a quorum. Immutable.
+ *
+ * @param id hexadecimal, without leading zeros
+ * @param startTime when the member's process started
+ * @param leaderId absent if the member knows no leader
+ * @param leaderSince when the member learned of that leader
+ * @param status the database status and alarms; absent in the v2 API, and for users who may not call Status
+ */
+public record MemberStats(
+        String id,
+        String name,
+        Role role,
+        Optional<Instant> startTime,
+        Optional<String> leaderId,
+        Optional<Instant> leaderSince,
+        Optional<Maintenance.Status> status) {
+
+    /** Statistics without the status of the database. */
+    public MemberStats(
+            String id,
+            String name,
+            Role role,
+            Optional<Instant> startTime,
+            Optional<String> leaderId,
+            Optional<Instant> leaderSince) {
+        this(id, name, role, startTime, leaderId, leaderSince, Optional.empty());
+    }
+
+    /** A member's Raft role. */
+    public enum Role {
+        LEADER,
+        FOLLOWER,
+        /** A candidate or pre-candidate. */
+        CANDIDATE,
+        /** The member reveals its role only to root, as etcd 3.5.28 to 3.5.30 and some 3.6 releases do. */
+        UNTOLD
+    }
+}

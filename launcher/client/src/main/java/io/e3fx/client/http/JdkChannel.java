@@ -1,0 +1,135 @@
+package io.e3fx.client.http;
+
+import com.google.protobuf.Message;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.NoResponseException;
+import io.e3fx.client.transport.NotSentException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLHandshakeException;
+
+/** HTTP/1.1 over the JDK's client, with persistent connections. */
+final class JdkChannel implements HttpChannel {
+
+    private static final String HOST = "Host";
+
+    static {
+        // Lets the JDK's client send a custom Host header. The JDK reads this property only once.
+        System.setProperty("jdk.httpclient.allowRestrictedHeaders", HOST);
+    }
+
+    private final ClientOptions options;
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpClient http;
+    private final Optional<TunnelProxy> proxy;
+
+    JdkChannel(ClientOptions options) {
+        this.options = options;
+        ClientLimits limits = options.limits();
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(limits.connectTimeout())
+                .executor(executor);
+        options.tls().ifPresent(builder::sslContext);
+        this.proxy = options.tunnel().map(tunnel -> new TunnelProxy(tunnel, limits.connectTimeout()));
+        proxy.ifPresent(builder::proxy);
+        this.http = builder.build();
+    }
+
+    @Override
+    public Head send(Message message, Duration timeout, HttpResponse.BodySubscriber<?> responseBody)
+            throws IOException, InterruptedException {
+        HttpRequest request = request(message);
+        Future<? extends HttpResponse<?>> pending = begin(request, responseBody);
+        try {
+            HttpResponse<?> response = pending.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            Optional<String> failure = proxy.flatMap(own -> own.failure(response));
+            if (failure.isPresent()) {
+
+                throw new NotSentException(failure.get(), new ConnectException(failure.get()));
+            }
+            return new Head(response.statusCode(), response.headers());
+        } catch (InterruptedException e) {
+            pending.cancel(true);
+            throw e;
+        } catch (TimeoutException e) {
+            pending.cancel(true);
+            throw new NoResponseException(timeout, e);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            if (proxy.isPresent() && TunnelProxy.isRejectedConnect(cause)) {
+                throw new NotSentException("not reachable through the tunnel", cause);
+            }
+            if (cause instanceof ConnectException
+                    || cause instanceof HttpConnectTimeoutException
+                    || cause instanceof SSLHandshakeException) {
+                throw new NotSentException(FailureText.of(cause), cause);
+            }
+            throw new IOException(FailureText.of(cause) + rejectionOverTls(request, cause), cause);
+        }
+    }
+
+    /**
+     * In TLS 1.3, a server rejects a client certificate after the handshake, when the request is already in flight. Its
+     * alert may be lost when it aborts the connection (RFC 8446 section 4.4.2.4), so the cause can only be guessed.
+     */
+    private static String rejectionOverTls(HttpRequest request, Throwable cause) {
+        return "https".equals(request.uri().getScheme()) && FailureText.isCut(cause)
+                ? "; the server may require a valid client certificate"
+                : "";
+    }
+
+    private <T> Future<HttpResponse<T>> begin(HttpRequest request, HttpResponse.BodySubscriber<T> body)
+            throws NotSentException {
+        try {
+            return http.sendAsync(request, _ -> body);
+        } catch (RejectedExecutionException e) {
+            throw new NotSentException("the client is closed", e);
+        }
+    }
+
+    private HttpRequest request(Message message) throws NotSentException {
+        Endpoint endpoint = message.endpoint();
+        HttpRequest.Builder builder = HttpRequest.newBuilder(
+                        URI.create(Transport.reachable(endpoint, options) + message.target()))
+                .method(
+                        message.method(),
+                        message.body()
+                                .map(HttpRequest.BodyPublishers::ofString)
+                                .orElse(HttpRequest.BodyPublishers.noBody()));
+        if (endpoint.uri().getHost() == null) {
+            builder.header(HOST, endpoint.authority());
+        }
+        if (proxy.isPresent()) {
+            proxy.get().prepare(endpoint);
+        }
+        message.headers().forEach(builder::header);
+        return builder.build();
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+        executor.shutdownNow();
+        proxy.ifPresent(TunnelProxy::close);
+    }
+}

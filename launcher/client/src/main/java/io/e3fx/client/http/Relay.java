@@ -1,0 +1,84 @@
+package io.e3fx.client.http;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Tunnel;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+
+/** Joins loopback connections of an HTTP client to those of a {@link Tunnel}. Stateless. */
+public final class Relay {
+
+    private Relay() {}
+
+    /**
+     * Connects to a member, and returns a loopback address that accepts one connection to it. The address carries the
+     * member's host name, which TLS verifies.
+     */
+    public static InetSocketAddress once(Tunnel tunnel, Endpoint member, Duration timeout) throws ConnectException {
+        try {
+            ServerSocket listener = listen();
+            try {
+                listener.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+                InetAddress named = InetAddress.getByAddress(
+                        member.host(), listener.getInetAddress().getAddress());
+                InetSocketAddress address = new InetSocketAddress(named, listener.getLocalPort());
+                Socket remote = tunnel.connect(member, timeout);
+                Thread.ofVirtual().name("relay").start(() -> acceptOne(listener, remote));
+                return address;
+            } catch (IOException e) {
+                listener.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            ConnectException notSent = new ConnectException(e.getMessage());
+            notSent.initCause(e);
+            throw notSent;
+        }
+    }
+
+    private static void acceptOne(ServerSocket listener, Socket remote) {
+        try (remote;
+                Socket local = acceptAndClose(listener)) {
+            join(local, remote);
+        } catch (IOException _) {
+            // The client has cancelled its request.
+        }
+    }
+
+    private static Socket acceptAndClose(ServerSocket listener) throws IOException {
+        try (listener) {
+            return listener.accept();
+        }
+    }
+
+    static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    }
+
+    /** Copies in both directions until the member closes its side, which it does after the client has. */
+    static void join(Socket local, Socket remote) throws IOException {
+        local.setTcpNoDelay(true);
+        remote.setTcpNoDelay(true);
+        Thread.ofVirtual().name("relay").start(() -> copy(local, remote));
+        copy(remote, local);
+    }
+
+    /** Leaves the source open: the opposite direction may still have a response to deliver. */
+    private static void copy(Socket from, Socket to) {
+        try {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException _) {
+            // The client sees a closed connection.
+        }
+        try {
+            to.shutdownOutput();
+        } catch (IOException _) {
+            // The socket is already closed.
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.e3fx.client.http;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * An HTTP request that is not yet addressed to a member. Immutable.
+ *
+ * @param path the path, not yet percent-encoded
+ * @param query the query parameters, sent in name order
+ */
+public record Request(Method method, String path, SortedMap<String, String> query, Optional<Body> body) {
+
+    /** A key that does not exist. */
+    static final String NO_KEY = "/_e3fx";
+
+    /** The paths of the JSON gateway that change nothing, although they take a POST. */
+    private static final Set<String> GATEWAY_READS = Set.of(
+            "/v3/kv/range",
+            "/v3/watch",
+            "/v3/lease/timetolive",
+            "/v3/lease/leases",
+            "/v3/cluster/member/list",
+            "/v3/maintenance/status",
+            "/v3/auth/authenticate");
+
+    public enum Method {
+        GET,
+        HEAD,
+        PUT,
+        POST,
+        DELETE;
+
+        /** Whether a request may be retried even if it might have been executed. */
+        boolean isRead() {
+            return switch (this) {
+                case GET, HEAD -> true;
+                case PUT, POST, DELETE -> false;
+            };
+        }
+    }
+
+    /** A form or JSON request body. */
+    sealed interface Body {
+
+        String text();
+
+        String contentType();
+
+        /** Whether the text can be encoded as UTF-8 without loss. */
+        boolean isEncodable();
+
+        /** Parameters, sent in the order of their names. */
+        record Form(SortedMap<String, String> parameters) implements Body {
+            @Override
+            public String text() {
+                return encode(parameters);
+            }
+
+            @Override
+            public String contentType() {
+                return "application/x-www-form-urlencoded";
+            }
+
+            @Override
+            public boolean isEncodable() {
+                return parameters.values().stream().allMatch(UrlKeyPath::isEncodable);
+            }
+        }
+
+        /** A whole JSON document. */
+        record Json(String text) implements Body {
+            @Override
+            public String contentType() {
+                return "application/json";
+            }
+
+            @Override
+            public boolean isEncodable() {
+                return UrlKeyPath.isEncodable(text);
+            }
+        }
+    }
+
+    /** Creates a request without parameters or a body. */
+    public static Request of(Method method, String path) {
+        return new Request(method, path, new TreeMap<>(), Optional.empty());
+    }
+
+    public static Request get(String path) {
+        return of(Method.GET, path);
+    }
+
+    /** Creates a request for a v2 key, normalizing its path. */
+    public static Request ofKey(Method method, String key) {
+        return of(method, "/v2/keys" + UrlKeyPath.clean(key));
+    }
+
+    /**
+     * Creates a request for a directory, preserving a trailing slash: a role for {@code /app/*} may list and watch
+     * {@code /app/}, but not {@code /app}.
+     */
+    public static Request ofDirectory(Method method, String key) {
+        String clean = UrlKeyPath.clean(key);
+        boolean hasSlash = clean.length() > 1 && key.endsWith("/");
+        return of(method, "/v2/keys" + clean + (hasSlash ? "/" : ""));
+    }
+
+    /**
+     * Creates a quorum check: a linearizable read of a nonexistent key, which keeps the response small.
+     *
+     * @param directory a directory that the user may read
+     */
+    public static Request confirmation(String directory) {
+        return ofKey(Method.GET, directory + NO_KEY).query("quorum", "true");
+    }
+
+    /** Whether this is a linearizable read. */
+    boolean isQuorumRead() {
+        return method == Method.GET && "true".equals(query.get("quorum"));
+    }
+
+    /** Whether the request may be retried even if it might have been executed. */
+    public boolean isRead() {
+        return method.isRead() || GATEWAY_READS.contains(path);
+    }
+
+    /** Returns a copy with an additional query parameter. */
+    public Request query(String name, String value) {
+        SortedMap<String, String> more = new TreeMap<>(query);
+        more.put(name, value);
+        return new Request(method, path, more, body);
+    }
+
+    /** Returns a copy with an additional form parameter. */
+    public Request form(String name, String value) {
+        SortedMap<String, String> more = parameters();
+        more.put(name, value);
+        return new Request(method, path, query, Optional.of(new Body.Form(more)));
+    }
+
+    /** Returns a copy with a form body, which may be empty. */
+    public Request withForm() {
+        return new Request(method, path, query, Optional.of(new Body.Form(parameters())));
+    }
+
+    /** Returns a copy with a JSON body. */
+    public Request json(String document) {
+        return new Request(method, path, query, Optional.of(new Body.Json(document)));
+    }
+
+    /** Returns the encoded path and query for the request line. */
+    public String target() {
+        return query.isEmpty() ? UrlKeyPath.encode(path) : UrlKeyPath.encode(path) + "?" + encode(query);
+    }
+
+    /** Whether the path, query and body can be encoded as UTF-8 without loss. */
+    boolean isEncodable() {
+        return UrlKeyPath.isEncodable(path)
+                && query.values().stream().allMatch(UrlKeyPath::isEncodable)
+                && body.stream().allMatch(Body::isEncodable);
+    }
+
+    private SortedMap<String, String> parameters() {
+        return body.isPresent() && body.get() instanceof Body.Form form
+                ? new TreeMap<>(form.parameters())
+                : new TreeMap<>();
+    }
+
+    private static String encode(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .map(p -> UrlKeyPath.encodeParameter(p.getKey()) + "=" + UrlKeyPath.encodeParameter(p.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+}

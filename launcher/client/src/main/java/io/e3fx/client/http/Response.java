@@ -1,0 +1,118 @@
+package io.e3fx.client.http;
+
+import io.e3fx.json.JsonObject;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Reply;
+import java.io.IOException;
+import java.net.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+
+/**
+ * An HTTP response whose body has not been read yet. Confined to one thread, except for {@link #close}.
+ *
+ * @param limits the limits for reading the body
+ */
+public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyStream body, ClientLimits limits)
+        implements AutoCloseable {
+
+    /** Decodes a successful response. */
+    @FunctionalInterface
+    public interface Decoder<T> {
+        T decode(Response response) throws IOException;
+    }
+
+    // The size limit for a text or error body. etcd never sends a longer one.
+    private static final int MAX_TEXT_BYTES = 1 << 20;
+
+    public boolean isSuccess() {
+        return status >= 200 && status < 300;
+    }
+
+    public <T> T json(JsonBody.Reader<T> reader) throws IOException {
+        return JsonBody.read(body, limits.maxReplyBytes(), reader);
+    }
+
+    /** Reads a small body as a whole. The decoder rejects it with an {@link IllegalArgumentException}. */
+    public <T> T object(Function<JsonObject, T> decoder) throws IOException {
+        return object(limits.maxReplyBytes(), decoder);
+    }
+
+    private <T> T object(long maxBytes, Function<JsonObject, T> decoder) throws IOException {
+        JsonObject json = JsonBody.read(body, maxBytes, JsonObject::read);
+        try {
+            return decoder.apply(json);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new MalformedException("invalid etcd API response: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads the body, reporting the number of bytes received so far. */
+    public <T> T json(LongConsumer received, JsonBody.Reader<T> reader) throws IOException {
+        return JsonBody.read(body, limits.maxReplyBytes(), received, reader);
+    }
+
+    /** The body as text, at most its first MiB. */
+    public String text() throws IOException {
+        return new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
+    }
+
+    /**
+     * Parses the body as an etcd API error; absent if it is not JSON.
+     *
+     * @param reasons interprets the error code
+     */
+    public Optional<EtcdError> error(IntFunction<Reason> reasons) throws IOException {
+        if (!isJson()) {
+            return Optional.empty();
+        }
+        return Optional.of(object(MAX_TEXT_BYTES, json -> {
+            Optional<Integer> code = json.get("errorCode", Integer.class);
+            return new EtcdError(
+                    code.map(reasons::apply).orElse(Reason.REJECTED),
+                    status,
+                    code.map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                    json.require("message", String.class),
+                    json.get("cause", String.class),
+                    json.get("index", Long.class).map(OptionalLong::of).orElseGet(OptionalLong::empty));
+        }));
+    }
+
+    /** Whether the body is JSON rather than, for example, a proxy's error page. */
+    private boolean isJson() {
+        return headers.firstValue("Content-Type").orElse("").startsWith("application/json");
+    }
+
+    /** A reply with this value and these headers. */
+    public <T> Reply<T> reply(T value) {
+        return new Reply<>(
+                value,
+                number("X-Etcd-Index"),
+                number("X-Raft-Index"),
+                number("X-Raft-Term"),
+                headers.firstValue("X-Etcd-Cluster-Id"),
+                endpoint);
+    }
+
+    @Override
+    public void close() {
+        body.close();
+    }
+
+    private OptionalLong number(String header) {
+        try {
+            return headers.firstValueAsLong(header);
+        } catch (NumberFormatException e) {
+            return OptionalLong.empty();
+        }
+    }
+}

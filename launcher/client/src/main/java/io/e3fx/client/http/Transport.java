@@ -1,0 +1,156 @@
+package io.e3fx.client.http;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.Exchange;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.HttpChannel;
+import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.WriteRule;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** Sends one request to one endpoint, over persistent connections. Thread-safe. */
+public final class Transport implements AutoCloseable {
+
+    private final ClientOptions options;
+    private final Optional<String> authorization;
+    private final ClientLimits limits;
+    private final HttpChannel channel;
+
+    /** Authenticates with the credentials in the options, if any. */
+    public Transport(ClientOptions options) {
+        this(options, options.credentials().map(Credentials::header));
+    }
+
+    /** Authenticates with the given {@code Authorization} header value, if any. */
+    public Transport(ClientOptions options, Optional<String> authorization) {
+        this.options = options;
+        this.authorization = authorization;
+        this.limits = options.limits();
+        this.channel =
+                options.environment().network().map(Environment.Network::http).orElseGet(() -> new JdkChannel(options));
+    }
+
+    Scheduler scheduler() {
+        return options.scheduler();
+    }
+
+    ClientLimits limits() {
+        return limits;
+    }
+
+    /** Returns the pinned cluster; absent if any cluster is accepted. */
+    public Optional<ClusterIdentity> cluster() {
+        return options.cluster();
+    }
+
+    WriteRule writing() {
+        return options.writing();
+    }
+
+    /** A directory that the user may read. */
+    public String directory() {
+        return options.cluster().map(ClusterIdentity::directory).orElse("/");
+    }
+
+    /**
+     * Sends a request and waits for the response headers. The body must be read or closed.
+     *
+     * @throws NotSentException if the member cannot have received the request
+     * @throws IOException if it may have
+     */
+    Response send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+        URI url = URI.create(endpoint + request.target());
+        options.listener().sending(request.method().name(), url, request.body().map(Request.Body::text));
+        long startedAt = scheduler().nanoTime();
+        try {
+            Response response = exchange(endpoint, request);
+            notifyListener(request, url, startedAt, OptionalInt.of(response.status()), null);
+            return response;
+        } catch (IOException e) {
+            String problem = Optional.ofNullable(e.getMessage()).orElse("no response");
+            notifyListener(request, url, startedAt, OptionalInt.empty(), problem);
+            throw e;
+        } catch (InterruptedException e) {
+            notifyListener(request, url, startedAt, OptionalInt.empty(), "cancelled");
+            throw e;
+        }
+    }
+
+    private void notifyListener(Request request, URI url, long startNanos, OptionalInt status, @Nullable String problem) {
+        options.listener()
+                .ended(new Exchange(
+                        request.method().name(),
+                        url,
+                        request.body().map(Request.Body::text),
+                        scheduler().since(startNanos),
+                        status,
+                        Optional.ofNullable(problem)));
+    }
+
+    private Response exchange(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+        Map<String, String> headers = new HashMap<>();
+        request.body().ifPresent(body -> headers.put("Content-Type", body.contentType()));
+        authorization.ifPresent(value -> headers.put("Authorization", value));
+        var message = new HttpChannel.Message(
+                endpoint,
+                request.method().name(),
+                request.target(),
+                headers,
+                request.body().map(Request.Body::text));
+        BodyStream body = new BodyStream(options.scheduler(), limits.idleTimeout());
+        try {
+            HttpChannel.Head head = channel.send(message, limits.responseTimeout(), body);
+            return new Response(endpoint, head.status(), head.headers(), body, limits);
+        } catch (IOException | InterruptedException e) {
+            body.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Replaces a host name that contains an underscore with its IP address, because Java's HTTP clients reject such
+     * names.
+     */
+    public static Endpoint reachable(Endpoint endpoint, ClientOptions options) throws NotSentException {
+        if (endpoint.uri().getHost() != null) {
+            return endpoint;
+        }
+        if (options.tunnel().isPresent()) {
+            String reason = "a host name with an underscore cannot be used through a tunnel; use its IP address";
+            throw new NotSentException(reason, new ConnectException(reason));
+        }
+        try {
+            InetAddress address = InetAddress.getByName(endpoint.host());
+            String literal = address.getHostAddress();
+            return Endpoint.parse(endpoint.uri().getScheme()
+                    + "://"
+                    + (address instanceof Inet6Address ? "[" + literal + "]" : literal)
+                    + ":"
+                    + endpoint.port());
+        } catch (UnknownHostException e) {
+            throw new NotSentException(FailureText.UNKNOWN_HOST, e);
+        }
+    }
+
+    /** Aborts the requests in flight. */
+    @Override
+    public void close() {
+        channel.close();
+    }
+}

@@ -1,0 +1,60 @@
+package io.e3fx.client.http;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Converts keys to URL paths. */
+final class UrlKeyPath {
+
+    private static final String UNRESERVED = "-._~";
+    private static final char[] HEX = "0123456789ABCDEF".toCharArray();
+
+    private UrlKeyPath() {}
+
+    /**
+     * Normalizes a key as members do: one leading slash, no trailing slash, and no empty, {@code .} or {@code ..}
+     * segment. Members redirect any other form to this one.
+     */
+    static String clean(String key) {
+        Deque<String> parts = new ArrayDeque<>();
+        for (String part : key.split("/", -1)) {
+            switch (part) {
+                case "", "." -> {}
+                case ".." -> parts.pollLast();
+                default -> parts.addLast(part);
+            }
+        }
+        return "/" + String.join("/", parts);
+    }
+
+    /** Percent-encodes everything but slashes and what RFC 3986 calls unreserved. */
+    static String encode(String path) {
+        StringBuilder encoded = new StringBuilder(path.length() + 16);
+        for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
+            char c = (char) (b & 0xff);
+            boolean plain = c == '/'
+                    || (c >= 'a' && c <= 'z')
+                    || (c >= 'A' && c <= 'Z')
+                    || (c >= '0' && c <= '9')
+                    || UNRESERVED.indexOf(c) >= 0;
+            if (plain) {
+                encoded.append(c);
+            } else {
+                encoded.append('%').append(HEX[c >> 4]).append(HEX[c & 0xf]);
+            }
+        }
+        return encoded.toString();
+    }
+
+    /** Encodes the name or value of a query or form parameter. */
+    static String encodeParameter(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    /** Whether the text can be encoded as UTF-8 without loss, meaning that it has no unpaired surrogate. */
+    static boolean isEncodable(String text) {
+        return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+    }
+}

@@ -1,0 +1,65 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The keys of one cluster. All methods block. A read throws, and is cancelled by interruption. A write returns its outcome,
+ * which is unknown if the thread is interrupted. Thread-safe.
+ */
+public interface KeyAccess {
+    /** The entry under a name, if any, as of a revision of the responding member. */
+    record Lookup(Optional<KeyNode> node, long revision) {}
+
+    /** Reads one node of the tree, without its children. */
+    default Lookup read(Key key) throws EtcdException, InterruptedException {
+        return list(key, Listing.NONE);
+    }
+
+    /** Reads one node of the tree and streams its children. An exception of the listing ends the read. */
+    Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException;
+
+    /** Streams the entries of ranges, page by page. */
+    Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException;
+
+    /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
+    List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException;
+
+    /** When a lease expires; absent if the user may not read it. */
+    Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;
+
+    WriteOutcome write(Write write);
+
+    /**
+     * Applies a mutation in as few transactions as possible. Stops early if the cluster is unavailable.
+     *
+     * @param maxInFlight the number of concurrent writes, for a store without transactions
+     * @param isStopped checked before each request; unlike an interrupt, it leaves no outcome unknown
+     */
+    void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener);
+
+    /** Absent for a store without revisions and transactions. */
+    Optional<Revisions> revisions();
+
+    /** The same keys for a task: each request is retried for up to a minute, or until the task is cancelled. */
+    KeyAccess withRetries(BooleanSupplier isCancelled);
+
+    /** Replaces the value if the key still has this mod revision. */
+    default WriteOutcome save(Key key, Bytes value, Ttl ttl, long modRevision) {
+        return write(new Write.Put(key, value, ttl, Guard.modRevision(modRevision)));
+    }
+
+    default WriteOutcome create(Key key, Bytes value, Ttl ttl) {
+        return write(Write.create(key, value, ttl));
+    }
+
+    /** Recreates a deleted key on its former lease (0: none), or without a TTL if that lease no longer exists. */
+    default WriteOutcome restore(Key key, Bytes value, long lease) {
+        return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
+    }
+}

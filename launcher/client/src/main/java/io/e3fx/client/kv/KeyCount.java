@@ -1,0 +1,24 @@
+package io.e3fx.client.kv;
+
+/**
+ * The number of keys in a directory and below it.
+ *
+ * @param keys the keys that were counted; directories are not keys
+ * @param precision how the number relates to the actual one
+ */
+public record KeyCount(long keys, Precision precision) {
+
+    /** How a count relates to the actual number of keys. */
+    public enum Precision {
+        EXACT,
+        /** The count stopped at a limit, or at a directory that the user may not read. */
+        AT_LEAST,
+        /** The count was exact, but the keyspace has changed since. */
+        OUTDATED
+    }
+
+    /** This count after a change of the keyspace. */
+    public KeyCount outdated() {
+        return precision == Precision.EXACT ? new KeyCount(keys, Precision.OUTDATED) : this;
+    }
+}

@@ -1,0 +1,53 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.util.function.Consumer;
+
+/**
+ * The history of keys, in a cluster that keeps it until it is compacted. Thread-safe; blocks as {@code ClusterClient} does.
+ */
+public interface KeyHistory {
+
+    /**
+     * How many revisions a read covers unless the user asks for more. etcd blocks writes while it scans every revision from a
+     * watch's start revision to the current one, whatever the watched range.
+     */
+    long DEFAULT_REVISIONS = 10_000;
+
+    /**
+     * The revisions that a read covered.
+     *
+     * @param firstRevision the oldest one; 1 if the read began with the empty store
+     * @param lastRevision the store's revision when the read began
+     * @param isCompacted whether the revisions before the first one are known to be compacted
+     * @param isConfirmed whether all changes in these revisions are known to have been read
+     */
+    record Coverage(long firstRevision, long lastRevision, boolean isCompacted, boolean isConfirmed) {
+        /** Whether the cluster may have older changes. */
+        public boolean hasOlder() {
+            return firstRevision > 1 && !isCompacted;
+        }
+
+        /** Whether another read would find nothing more. */
+        public boolean isExhaustive() {
+            return isConfirmed && !hasOlder();
+        }
+    }
+
+    /** The limit for the next read when the user asks to look further back. */
+    static long further(long maxRevisions) {
+        return Math.clamp(2 * maxRevisions, DEFAULT_REVISIONS, Long.MAX_VALUE / 2);
+    }
+
+    /**
+     * Reads recent changes, oldest first for each key. Each has the previous value, if there was one, and no TTL.
+     *
+     * @param key a key or directory; the root stands for all keys
+     * @param scope whether the keys below it count, too
+     * @param maxRevisions how many of the cluster's newest revisions to search
+     * @param sink receives each change on the calling thread
+     */
+    Coverage past(Key key, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+            throws EtcdException, InterruptedException;
+}

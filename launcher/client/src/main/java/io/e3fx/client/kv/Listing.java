@@ -1,0 +1,41 @@
+package io.e3fx.client.kv;
+
+/** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
+public interface Listing {
+    /** Discards the children. */
+    Listing NONE = new Listing() {
+        @Override
+        public void begin() {}
+
+        @Override
+        public void child(KeyNode child) {}
+
+        @Override
+        public void received(long bytes) {}
+
+        @Override
+        public boolean wantsValues() {
+            return false;
+        }
+    };
+
+    /**
+     * Called when a response starts. Called again after a failover, in which case the earlier children must be
+     * discarded.
+     */
+    void begin();
+
+    /** Receives one child. A directory does not include its own children. */
+    void child(KeyNode child);
+
+    /**
+     * Whether the values of keys are wanted. If not, the v3 API lists keys without values and TTLs, and since etcd 3.7 also
+     * without leases: such a key may expire although its lease is 0.
+     */
+    default boolean wantsValues() {
+        return true;
+    }
+
+    /** Reports the number of bytes of the current response received so far. */
+    void received(long bytes);
+}

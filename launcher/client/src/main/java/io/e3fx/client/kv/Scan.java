@@ -1,0 +1,109 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * A read of many keys, streamed page by page. A {@linkplain KeyNode#isDirectoryMarker directory marker} is an ordinary key.
+ *
+ * @param paths read in this order; they must not overlap
+ * @param wantsValues if false, entries may lack their values, TTLs and leases
+ */
+public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
+    /** Which keys a path stands for, and how they are read. */
+    public enum Mode {
+        /**
+         * The key at the path and all keys below it. Fails with {@code NOT_FOUND} if there are none. If the revision is
+         * compacted meanwhile, the remaining keys come from a newer one.
+         */
+        SUBTREE,
+        /** As {@link #SUBTREE}, but fails with {@code COMPACTED} instead of mixing revisions. */
+        ONE_REVISION,
+        /** Only the keys below the path. A missing or unreadable path is not a failure. */
+        BELOW,
+        /**
+         * The keys that begin with the bytes of the path, in strict key order. Spends more requests to keep each one cheap
+         * for the member. Requires a store with revisions.
+         */
+        PREFIX_IN_SMALL_PAGES
+    }
+
+    /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
+    public interface Sink {
+        /**
+         * Receives a key. A store with revisions
+         * reports keys in order, except that a key may follow those that begin with it: only they show whether it is an
+         * own key.
+         */
+        void entry(KeyNode entry) throws EtcdException;
+
+        /** Receives a stored subdirectory before its contents. A store with revisions has none. */
+        default void subdirectory(KeyNode directory) throws EtcdException {
+            entry(directory);
+        }
+
+        /** Whether to read the TTL of this entry, which may cost one request per lease. */
+        default boolean wantsTtl(KeyNode entry) {
+            return true;
+        }
+
+        /**
+         * Called after the children of a stored directory, including one at a path of the scan. Not called for a directory
+         * that was deleted since its parent was listed.
+         */
+        default void listed(KeyNode directory, boolean isEmpty) throws EtcdException {}
+
+        /** Called after each page. The next one is not requested until this returns. */
+        default void pageEnded(Page page) throws InterruptedException {}
+
+        /** The entries since the end of the last page are void, for example because another member sends the page again. */
+        default void pageDiscarded() {}
+    }
+
+    /**
+     * The progress of a scan. A store without revisions reports zeros.
+     *
+     * @param knownKeys the total number of keys in the ranges that have been started
+     * @param bytes the size of the response
+     * @param latency how long the member took for this page
+     * @param isLast whether this page completes a path
+     */
+    public record Page(long knownKeys, int bytes, Duration latency, boolean isLast) {}
+
+    /**
+     * What a complete scan has seen.
+     *
+     * @param revision the revision of the last page; absent for a store without revisions
+     * @param unreadable the ranges that the user may not read, which may contain more keys
+     * @param omitsHiddenKeys whether the store may have left keys out of its listings
+     */
+    public record Coverage(OptionalLong revision, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+        public Coverage {
+            unreadable = List.copyOf(unreadable);
+        }
+    }
+
+    public Scan {
+        paths = List.copyOf(paths);
+    }
+
+    public static Scan subtree(Key path) {
+        return new Scan(List.of(path), Mode.SUBTREE, true);
+    }
+
+    public static Scan atOneRevision(List<Key> paths) {
+        return new Scan(paths, Mode.ONE_REVISION, true);
+    }
+
+    public static Scan below(Key path, boolean wantsValues) {
+        return new Scan(List.of(path), Mode.BELOW, wantsValues);
+    }
+
+    public static Scan inSmallPages(Bytes prefix) {
+        return new Scan(List.of(Key.of(prefix, Key.SLASH)), Mode.PREFIX_IN_SMALL_PAGES, true);
+    }
+}

@@ -1,0 +1,85 @@
+package io.e3fx.client.kv;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** The TTL or lease that a write gives a key or directory. Immutable. */
+public sealed interface Ttl {
+
+    /** No expiry. Removes any existing TTL. */
+    Ttl NONE = new NoExpiry();
+
+    /** Returns a TTL, rounded up to seconds, that starts when a member accepts the request. */
+    static Ttl of(Duration duration) {
+        Duration roundedUp = duration.plusNanos(999_999_999);
+        return new Seconds(roundedUp.toSeconds());
+    }
+
+    /** Returns the explicit TTL to send to an API that cannot preserve the current one; absent if there is none. */
+    Optional<Seconds> time();
+
+    record NoExpiry() implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Preserves the current TTL. If the API cannot do that, the remaining TTL is sent instead.
+     *
+     * @param left the remaining TTL; absent if the key does not expire
+     */
+    record Unchanged(Optional<Seconds> left) implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return left;
+        }
+    }
+
+    /** Attaches the key to the existing v3 lease with this ID. */
+    record OnLease(long lease) implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return Optional.empty();
+        }
+    }
+
+    /** Reattaches a deleted key to its former lease, or sets no TTL if that lease no longer exists. */
+    record FormerLease(long lease) implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * A TTL that keys from another cluster share: in the v3 API a mutation grants one lease for all of them.
+     *
+     * @param sourceLease the ID of their lease in the other cluster
+     */
+    record Shared(long sourceLease, Ttl ttl) implements Ttl {
+        @Override
+        public Optional<Seconds> time() {
+            return ttl.time();
+        }
+    }
+
+    /**
+     * A TTL in seconds.
+     *
+     * @param seconds not negative; with 0, the key expires at the cluster's next check, within half a second
+     */
+    record Seconds(long seconds) implements Ttl {
+        public Seconds {
+            if (seconds < 0) {
+                throw new IllegalArgumentException("TTL must not be negative: " + seconds);
+            }
+        }
+
+        @Override
+        public Optional<Seconds> time() {
+            return Optional.of(this);
+        }
+    }
+}

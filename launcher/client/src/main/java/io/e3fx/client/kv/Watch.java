@@ -1,0 +1,42 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Key;
+import java.util.OptionalLong;
+
+/**
+ * The parameters of a watch. Immutable.
+ *
+ * @param key the key or directory, which need not exist
+ * @param waitIndex the first index to report, either past (the last 1000 events are retained) or future; absent to
+ *     start now
+ */
+public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
+
+    public enum Scope {
+        /** This key, and the removal of a directory above it. */
+        KEY,
+        /** The key and all its descendants, except hidden ones. */
+        SUBTREE
+    }
+
+    public Watch {
+        if (waitIndex.isPresent() && waitIndex.getAsLong() < 0) {
+            throw new IllegalArgumentException("waitIndex must not be negative: " + waitIndex.getAsLong());
+        }
+    }
+
+    /** Watches one key, starting now. */
+    public static Watch key(Key key) {
+        return new Watch(key, Scope.KEY, OptionalLong.empty());
+    }
+
+    /** Watches a directory recursively, starting now. */
+    public static Watch subtree(Key key) {
+        return new Watch(key, Scope.SUBTREE, OptionalLong.empty());
+    }
+
+    /** Returns a copy that starts at the given index. */
+    public Watch from(long waitIndex) {
+        return new Watch(key, scope, OptionalLong.of(waitIndex));
+    }
+}

@@ -1,0 +1,56 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.v2.V2Client;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * An open watch that streams events. Only one thread may call {@link #next()}. Any thread may call {@link #close()},
+ * which immediately unblocks {@code next()}.
+ *
+ * <p>A v2 stream with a waitIndex in the past stays open but stalls after one event. Catch up with {@link
+ * V2Client#poll}, and start streams at the current index.
+ */
+public interface WatchStream extends AutoCloseable {
+
+    /** Returns the response headers. The stream delivers the events after their {@code etcdIndex}. */
+    Reply<Watch> start();
+
+    /**
+     * Delivers the events that a resumed watch has missed, at least up to this index. Call it before {@link #next()}.
+     *
+     * @param index one that the watched member has applied
+     * @return false if the stream ended first
+     * @throws RejectedException with {@link Reason#COMPACTED} if the events are no longer available, or the
+     *     member does not confirm that there are no more
+     */
+    default boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
+        return true;
+    }
+
+    /**
+     * Waits for the next event.
+     *
+     * @return absent if the client or the member has closed the stream
+     * @throws UnavailableException if the connection broke
+     * @throws InterruptedException if the waiting thread was interrupted, which also closes the stream
+     */
+    Optional<Event> next() throws EtcdException, InterruptedException;
+
+    /**
+     * The newest revision that was received, if every revision has an event in this watch. A member with a higher revision
+     * then proves that the watch is behind. May be called by any thread.
+     */
+    default OptionalLong receivedRevision() {
+        return OptionalLong.empty();
+    }
+
+    @Override
+    void close();
+}

@@ -1,0 +1,78 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.util.OptionalLong;
+
+/** One operation of a transaction, with its guard. Immutable. */
+public sealed interface Write {
+    Key key();
+
+    /** The new value; empty if the operation has none. */
+    default Bytes value() {
+        return Bytes.EMPTY;
+    }
+
+    default Ttl ttl() {
+        return Ttl.NONE;
+    }
+
+    default Guard guard() {
+        return Guard.NONE;
+    }
+
+    /** Whether it is safe to send twice: the second request is rejected or has no effect. */
+    default boolean isGuarded() {
+        return guard() instanceof Guard.Matches || guard().equals(Guard.ABSENT);
+    }
+
+    default boolean isDelete() {
+        return this instanceof Delete || this instanceof DeletePrefix;
+    }
+
+    /** Creates or overwrites a key. */
+    static Put put(Key key, Bytes value, Ttl ttl) {
+        return new Put(key, value, ttl, Guard.NONE);
+    }
+
+    static Put create(Key key, Bytes value, Ttl ttl) {
+        return new Put(key, value, ttl, Guard.ABSENT);
+    }
+
+    static Put update(Key key, Bytes value, Ttl ttl) {
+        return new Put(key, value, ttl, Guard.PRESENT);
+    }
+
+    static Delete delete(Key key) {
+        return new Delete(key, Guard.PRESENT);
+    }
+
+    record Put(Key key, Bytes value, Ttl ttl, Guard guard) implements Write {}
+
+    /** A put with {@code ignore_value}. The key must exist. */
+    record SetTtl(Key key, Ttl.Seconds ttl, Guard guard) implements Write {}
+
+    /** Creates a sequential key below {@code key}, named after the next revision. */
+    record Append(Key key, Bytes value, Ttl ttl) implements Write {}
+
+    record Delete(Key key, Guard guard) implements Write {}
+
+    /**
+     * Deletes a key and all keys with its {@linkplain Key#prefix prefix}.
+     *
+     * @param maxRevision nothing is deleted if any of the keys was written after this revision
+     */
+    record DeletePrefix(Key key, OptionalLong maxRevision) implements Write {
+        public DeletePrefix(Key key) {
+            this(key, OptionalLong.empty());
+        }
+
+        @Override
+        public boolean isGuarded() {
+            return maxRevision.isPresent();
+        }
+    }
+
+    /** An operation that only the adapter of another API defines and accepts. */
+    non-sealed interface Extension extends Write {}
+}

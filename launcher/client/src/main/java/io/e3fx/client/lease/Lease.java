@@ -1,0 +1,41 @@
+package io.e3fx.client.lease;
+
+import io.e3fx.client.Key;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A TTL shared by several keys, which the cluster deletes when the lease expires. Immutable.
+ *
+ * @param id never 0
+ * @param granted the full TTL, which restarts with each renewal
+ * @param expiration the expected expiry by the local clock; only the cluster expires a lease
+ * @param keyCount the number of attached keys
+ * @param keys the first {@link #MAX_KEYS} attached keys, in order
+ */
+public record Lease(long id, Duration granted, Instant expiration, int keyCount, List<Key> keys) {
+
+    /** The maximum number of attached keys that are listed. */
+    public static final int MAX_KEYS = 1000;
+
+    public Lease {
+        keys = List.copyOf(keys);
+    }
+
+    /** Formats an ID as etcdctl does, with 16 hexadecimal digits. */
+    public static String name(long id) {
+        return String.format("%016x", id);
+    }
+
+    /** Parses an ID of 16 hexadecimal digits; absent if the text is not one. */
+    public static Optional<Long> id(String name) {
+        return name.matches("[0-9a-f]{16}") ? Optional.of(Long.parseUnsignedLong(name, 16)) : Optional.empty();
+    }
+
+    /** The ID as etcdctl writes it. */
+    public String name() {
+        return name(id);
+    }
+}

@@ -1,0 +1,44 @@
+package io.e3fx.client.lease;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.EtcdException.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The leases of a cluster. Thread-safe; blocks as {@code ClusterClient} does. */
+public interface LeaseAccess {
+
+    /**
+     * Returns the sorted IDs of all leases.
+     *
+     * @throws UnexpectedReplyException with status 501 if the member cannot list leases, as before etcd 3.3
+     */
+    List<Long> ids() throws EtcdException, InterruptedException;
+
+    /**
+     * Reads a lease; absent when there is none.
+     *
+     * @throws RejectedException with {@link Reason#PERMISSION_DENIED} when the user may not read all of its keys
+     */
+    Optional<Lease> read(long id) throws EtcdException, InterruptedException;
+
+    /** The lease of a key; absent when the key has none or does not exist. */
+    Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException;
+
+    /**
+     * Grants a lease and returns its ID.
+     *
+     * @param time the TTL in whole seconds; the cluster raises it to its minimum if necessary
+     */
+    long grant(Duration time) throws EtcdException, InterruptedException;
+
+    /** Renews a lease and returns its full TTL; zero if the lease does not exist. */
+    Duration renew(long id) throws EtcdException, InterruptedException;
+
+    /** Revokes a lease and deletes its keys. Does nothing if the lease no longer exists. */
+    void revoke(long id) throws EtcdException, InterruptedException;
+}

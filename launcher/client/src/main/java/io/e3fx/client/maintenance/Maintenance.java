@@ -1,0 +1,110 @@
+package io.e3fx.client.maintenance;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException.Reason;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Maintenance operations on members. Thread-safe; blocks as {@code ClusterClient} does. While authentication is
+ * enabled, users without the root role are rejected with {@link Reason#PERMISSION_DENIED}.
+ */
+public interface Maintenance {
+
+    /** An alarm, which stays until it is disarmed. */
+    record Alarm(String memberId, Kind kind) {
+
+        public enum Kind {
+            /** The database has reached its quota, so writes are rejected. */
+            NOSPACE,
+            /** The member's data differs from that of the others. */
+            CORRUPT
+        }
+    }
+
+    /**
+     * The status of a member's database. Immutable.
+     *
+     * @param version the server version
+     * @param bytes the allocated size of the database
+     * @param bytesInUse the part that holds data; the rest is reusable, and {@link #defragment} releases it
+     * @param quotaBytes the maximum size; absent if the member does not report it, as before etcd 3.6
+     * @param alarms the alarms of all members
+     */
+    record Status(
+            String version,
+            long bytes,
+            long bytesInUse,
+            OptionalLong quotaBytes,
+            boolean isLearner,
+            List<Alarm> alarms) {
+
+        public Status {
+            alarms = List.copyOf(alarms);
+        }
+    }
+
+    /** Receives a snapshot in chunks. */
+    @FunctionalInterface
+    interface ChunkSink {
+        /**
+         * Receives the next chunk.
+         *
+         * @param remainingBytes the number of bytes still to come, excluding a short trailer
+         * @return whether to continue
+         */
+        boolean accept(byte[] part, long remainingBytes) throws IOException;
+    }
+
+    Status status(Endpoint member) throws EtcdException, InterruptedException;
+
+    /** The cluster's revision, by a linearizable read; absent if no quorum responds. */
+    OptionalLong revision() throws EtcdException, InterruptedException;
+
+    /** Returns when the member has applied all acknowledged writes. Fails for a member that is partitioned from the leader. */
+    void catchUp(Endpoint member) throws EtcdException, InterruptedException;
+
+    /**
+     * Discards superseded versions and deleted keys before the given revision, which itself stays readable.
+     *
+     * @throws RejectedException with {@link Reason#COMPACTED} if the revision is already compacted
+     */
+    void compact(long index) throws EtcdException, InterruptedException;
+
+    /**
+     * Compacts, and waits until this member has removed the history from its database, so that {@link #defragment} frees
+     * it. etcd waits for that even if it then rejects the revision as {@link #compact} does.
+     */
+    void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException;
+
+    /** Fails if auth is enabled and the user lacks the root role. etcd lets any user compact, but only root defragment. */
+    void requireRoot() throws EtcdException, InterruptedException;
+
+    /**
+     * Releases the free space in a member's database. This may take minutes, during which the member may not respond.
+     */
+    void defragment(Endpoint member) throws EtcdException, InterruptedException;
+
+    /** Disarms an alarm. It is raised again if its cause persists. */
+    void disarm(Alarm alarm) throws EtcdException, InterruptedException;
+
+    /**
+     * Transfers leadership.
+     *
+     * @param leader the current leader
+     * @param memberId the ID of the new leader
+     */
+    void moveLeader(Endpoint leader, String memberId) throws EtcdException, InterruptedException;
+
+    /**
+     * Streams a member's database in the file format of {@code etcdctl snapshot save}.
+     *
+     * @throws IOException if {@code parts} throws it
+     * @throws UnexpectedReplyException with status 501 if the member does not support snapshots
+     */
+    void snapshot(Endpoint member, ChunkSink parts) throws EtcdException, IOException, InterruptedException;
+}

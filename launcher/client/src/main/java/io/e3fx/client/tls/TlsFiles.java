@@ -1,0 +1,276 @@
+package io.e3fx.client.tls;
+
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.pem.Pem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * The TLS files of a client, in the formats that etcd accepts and in PKCS #12. Immutable.
+ *
+ * @param trustedCa the CA certificates in PEM; absent to trust the CAs of Java and the operating system
+ * @param certificate the client certificate followed by its chain in PEM, or a PKCS #12 file that includes the key
+ * @param key the private key in PEM; absent if it is in the certificate file
+ * @param check whether the server's certificate is verified
+ */
+public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key, Check check) {
+
+    /** Whether the server's certificate is checked. */
+    public enum Check {
+        ON,
+        /** For testing only: anyone can impersonate the server and read the traffic. */
+        OFF
+    }
+
+    /** An in-memory key store requires a password, although it protects nothing. */
+    private static final char[] NO_PASSWORD = new char[0];
+
+    /** Enables verification of the server's certificate. */
+    public TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Optional<Path> key) {
+        this(trustedCa, certificate, key, Check.ON);
+    }
+
+    /** Returns a configuration without files, which uses the default CAs. */
+    public static TlsFiles none() {
+        return new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Whether any TLS option is set. As in etcdctl, an address without a scheme is then https. */
+    public boolean isConfigured() {
+        return !equals(none());
+    }
+
+    /** Reads the files, assuming an unencrypted key. */
+    public SSLContext context() throws IOException {
+        return context("");
+    }
+
+    /**
+     * Reads the files and creates a TLS context.
+     *
+     * @param password the password of the key or PKCS #12 file; empty if none
+     * @throws IOException with the path in its message, if a file is missing or invalid, the password is wrong, or only
+     *     one of certificate and key is given
+     */
+    public SSLContext context(String password) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keyManagers(password), trustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
+        }
+    }
+
+    /** The client certificate; absent without one. Reads the files. */
+    public Optional<X509Certificate> clientCertificate(String password) throws IOException {
+        try {
+            KeyStore store = clientKeys(password);
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.getCertificate(alias) instanceof X509Certificate own) {
+                    return Optional.of(own);
+                }
+            }
+            return Optional.empty();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
+        }
+    }
+
+    /** The common name of the client certificate; absent without one. Reads the files. */
+    public Optional<String> commonName(String password) throws IOException {
+        Optional<X509Certificate> own = clientCertificate(password);
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return new LdapName(own.get().getSubjectX500Principal().getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                            .map(part -> part.getValue().toString())
+                            .reduce((_, last) -> last);
+        } catch (InvalidNameException e) {
+            throw new IOException("cannot use the certificates: " + e.getMessage(), e);
+        }
+    }
+
+    private KeyManager[] keyManagers(String password) throws IOException, GeneralSecurityException {
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(clientKeys(password), NO_PASSWORD);
+        return factory.getKeyManagers();
+    }
+
+    private KeyStore clientKeys(String password) throws IOException, GeneralSecurityException {
+        KeyStore store = emptyStore();
+        if (certificate.isPresent() && key.isEmpty() && !Pem.isPem(certificate.get())) {
+            addPkcs12(store, certificate.get(), password.toCharArray());
+        } else if (certificate.isPresent() && (key.isPresent() || Pem.hasPrivateKey(certificate.get()))) {
+            Path keyFile = key.orElse(certificate.get());
+            List<X509Certificate> chain = certificates(certificate.get());
+            PrivateKey privateKey = Pem.privateKey(keyFile, password);
+            if (!isKeyPair(privateKey, chain.getFirst())) {
+                throw new IOException(keyFile + ": the key does not match the certificate " + certificate.get());
+            }
+            store.setKeyEntry("client", privateKey, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
+        } else if (certificate.isPresent() || key.isPresent()) {
+            throw new IOException("a certificate and its key are both required: key "
+                    + key.map(Path::toString).orElse("none")
+                    + ", certificate "
+                    + certificate.map(Path::toString).orElse("none"));
+        }
+        return store;
+    }
+
+    /** Reads certificates, with a specific error for an empty issuer, which etcd accepts but Java does not. */
+    private static List<X509Certificate> certificates(Path file) throws IOException {
+        try {
+            return Pem.certificates(file);
+        } catch (IOException unusable) {
+            try (InputStream in = Files.newInputStream(file)) {
+                var _ = CertificateFactory.getInstance("X.509").generateCertificates(in);
+            } catch (IOException | CertificateException e) {
+                if (FailureText.isEmptyIssuer(e)) {
+                    throw new IOException(file + ": the certificate " + FailureText.EMPTY_ISSUER, e);
+                }
+            }
+            throw unusable;
+        }
+    }
+
+    private static void addPkcs12(KeyStore store, Path file, char[] password) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            KeyStore found = KeyStore.getInstance("PKCS12");
+            found.load(in, password);
+            for (String alias : Collections.list(found.aliases())) {
+                if (found.isKeyEntry(alias)) {
+                    store.setKeyEntry(
+                            alias, found.getKey(alias, password), NO_PASSWORD, found.getCertificateChain(alias));
+                }
+            }
+            if (store.size() == 0) {
+                throw new IOException("no private key found");
+            }
+        } catch (IOException | GeneralSecurityException e) {
+            boolean isPassword = e.getCause() instanceof java.security.UnrecoverableKeyException;
+            throw new IOException(
+                    file + ": " + (isPassword ? "wrong password" : "neither PEM nor PKCS #12: " + e.getMessage()), e);
+        }
+    }
+
+    /** Whether the certificate verifies a signature made with the key. Unsupported algorithms are assumed to match. */
+    private static boolean isKeyPair(PrivateKey key, X509Certificate certificate) {
+        String kind = certificate.getPublicKey().getAlgorithm();
+        if (!key.getAlgorithm().equals(kind)) {
+            return false;
+        }
+        try {
+            Signature signature = Signature.getInstance(
+                    switch (kind) {
+                        case "RSA" -> "SHA256withRSA";
+                        case "EC" -> "SHA256withECDSA";
+                        default -> kind;
+                    });
+            signature.initSign(key);
+            signature.update(new byte[1]);
+            byte[] signed = signature.sign();
+            signature.initVerify(certificate.getPublicKey());
+            signature.update(new byte[1]);
+            return signature.verify(signed);
+        } catch (java.security.SignatureException | java.security.InvalidKeyException _) {
+            return false;
+        } catch (GeneralSecurityException _) {
+            return true;
+        }
+    }
+
+    private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
+        if (check == Check.OFF) {
+            return new TrustManager[] {new TrustsAll()};
+        }
+        List<Certificate> trusted = new ArrayList<>();
+        if (trustedCa.isPresent()) {
+            trusted.addAll(certificates(trustedCa.get()));
+        } else {
+            trusted.addAll(ofJava());
+            trusted.addAll(SystemTrustStore.certificates());
+        }
+        KeyStore store = emptyStore();
+        for (int i = 0; i < trusted.size(); i++) {
+            store.setCertificateEntry("ca" + i, trusted.get(i));
+        }
+        return factory(store).getTrustManagers();
+    }
+
+    private static List<Certificate> ofJava() throws GeneralSecurityException {
+        return Arrays.stream(factory(null).getTrustManagers())
+                .filter(X509TrustManager.class::isInstance)
+                .flatMap(one -> Arrays.stream(((X509TrustManager) one).getAcceptedIssuers()))
+                .map(Certificate.class::cast)
+                .toList();
+    }
+
+    private static TrustManagerFactory factory(@org.jspecify.annotations.Nullable KeyStore store)
+            throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return factory;
+    }
+
+    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        return store;
+    }
+
+    /** Accepts every certificate and host name. Java adds no checks of its own to an extended trust manager. */
+    private static final class TrustsAll extends X509ExtendedTrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.e3fx.client.transport;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * A client URL of a member, such as {@code http://127.0.0.1:2379}. Immutable. The host may contain an underscore, as
+ * docker-compose names do. {@link URI#getHost} is null for those, so use {@link #host} and {@link #port}.
+ *
+ * @param uri an http or https URL with nothing after the host and port; a trailing slash is dropped
+ */
+public record Endpoint(URI uri) {
+    private static final Pattern WITH_UNDERSCORE = Pattern.compile("[A-Za-z0-9.-]*_[A-Za-z0-9._-]*(:[0-9]{1,5})?");
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    public Endpoint {
+        String scheme = uri.getScheme();
+        if (!"http".equalsIgnoreCase(scheme) && !"https".equalsIgnoreCase(scheme)) {
+            throw new IllegalArgumentException("URL scheme must be http or https: " + uri);
+        }
+        String authority = Objects.requireNonNullElse(uri.getRawAuthority(), "");
+        if (authority.contains("@")) {
+            throw new IllegalArgumentException("URL must not contain a user");
+        }
+        if (uri.getHost() == null && !WITH_UNDERSCORE.matcher(authority).matches()) {
+            throw new IllegalArgumentException("URL has no valid host: " + uri);
+        }
+        String path = uri.getRawPath();
+        boolean hasPath = path != null && !path.isEmpty() && !path.equals("/");
+        if (hasPath || uri.getRawQuery() != null || uri.getRawFragment() != null) {
+            throw new IllegalArgumentException("URL must end after the port: " + uri);
+        }
+        uri = URI.create(scheme + "://" + authority);
+    }
+
+    /**
+     * Parses a URL. The scheme defaults to http.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    public static Endpoint parse(String text) {
+        return parse(text, false);
+    }
+
+    /** Parses a URL. The scheme defaults to https if TLS is configured, otherwise to http. */
+    public static Endpoint parse(String text, boolean hasTls) {
+        String url = text.strip();
+        if (url.isEmpty()) {
+            throw new IllegalArgumentException("URL is empty");
+        }
+        try {
+            return new Endpoint(new URI(url.contains("://") ? url : (hasTls ? "https://" : "http://") + url));
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("invalid URL: " + url, e);
+        }
+    }
+
+    /**
+     * Parses comma-separated URLs, skipping blank elements.
+     *
+     * @throws IllegalArgumentException if a URL is invalid or the list is empty
+     */
+    public static List<Endpoint> parseList(String text) {
+        return parseList(text, false);
+    }
+
+    /** Parses comma-separated URLs. The scheme defaults to https if TLS is configured. */
+    public static List<Endpoint> parseList(String text, boolean hasTls) {
+        List<Endpoint> endpoints = Arrays.stream(text.split(","))
+                .filter(part -> !part.isBlank())
+                .map(part -> parse(part, hasTls))
+                .distinct()
+                .toList();
+        if (endpoints.isEmpty()) {
+            throw new IllegalArgumentException("URL is empty");
+        }
+        return endpoints;
+    }
+
+    /** Returns the host name or address. An IPv6 address includes its brackets. */
+    public String host() {
+        return authority().substring(0, colon());
+    }
+
+    /** Returns the explicit port, or the scheme's default. */
+    public int port() {
+        String port = authority().substring(Math.min(colon() + 1, authority().length()));
+        if (port.isEmpty()) {
+            return isSecure() ? HTTPS_PORT : HTTP_PORT;
+        }
+        return Integer.parseInt(port);
+    }
+
+    /** Returns the host, followed by the port if the URL specifies one. */
+    public String authority() {
+        return uri.getRawAuthority();
+    }
+
+    public boolean isSecure() {
+        return "https".equalsIgnoreCase(uri.getScheme());
+    }
+
+    /** Returns the index in the authority at which the host ends. */
+    private int colon() {
+        int colon = authority().lastIndexOf(':');
+        return colon > authority().lastIndexOf(']') ? colon : authority().length();
+    }
+
+    /** The URL as it is typed: {@code http://127.0.0.1:2379}. */
+    @Override
+    public String toString() {
+        return uri.toString();
+    }
+}

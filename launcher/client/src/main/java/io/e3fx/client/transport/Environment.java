@@ -1,0 +1,20 @@
+package io.e3fx.client.transport;
+
+import java.util.Optional;
+
+/**
+ * The time, threads and network that clients and the app run on.
+ *
+ * @param network replaces the operating system's sockets, and with them TLS and tunnels
+ */
+public record Environment(Scheduler scheduler, Optional<Network> network) {
+
+    public static final Environment SYSTEM = new Environment(Scheduler.SYSTEM, Optional.empty());
+
+    /** Reaches members without sockets. Thread-safe. */
+    public interface Network extends Tunnel {
+        HttpChannel http();
+
+        GrpcChannel grpc();
+    }
+}

@@ -1,0 +1,96 @@
+package io.e3fx.client.transport;
+
+import java.io.EOFException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Describes the failure of a connection in a few words. Stateless. */
+public final class FailureText {
+
+    /** The text for an unknown host name. */
+    public static final String UNKNOWN_HOST = "host name not found";
+
+    /** Completes a sentence about a certificate. RFC 5280 requires an issuer; Go does not check that. */
+    public static final String EMPTY_ISSUER =
+            "has an empty issuer name, which Java rejects: reissue it with a subject, such as CN=etcd";
+
+    /** The text for a server that responds to HTTP/2 in another protocol, or does not offer it in the TLS handshake. */
+    public static final String NO_HTTP2 =
+            "the server does not speak HTTP/2, which gRPC requires: it may be a proxy that forwards only HTTP/1";
+
+    private FailureText() {}
+
+    /** Returns a short, human-readable description of a failure. */
+    public static String of(Throwable failure) {
+        for (Throwable t = failure; t != null; t = t.getCause()) {
+            if (t instanceof UnresolvedAddressException || t instanceof UnknownHostException) {
+                return UNKNOWN_HOST;
+            }
+        }
+        if (isEmptyIssuer(failure)) {
+            return "TLS handshake failed: the server certificate " + EMPTY_ISSUER;
+        }
+        // The first bytes of an HTTP/1 response read as the length of a huge frame.
+        if (text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol")) {
+            return NO_HTTP2;
+        }
+        return switch (failure) {
+            case HttpConnectTimeoutException _ -> "connection timed out";
+            case SocketTimeoutException e when text(e).equals("Connect Timeout") -> "connection timed out";
+            case SSLHandshakeException e -> "TLS handshake failed: " + tlsProblem(e);
+            case ConnectException e ->
+                e.getMessage() == null || e.getMessage().startsWith("Connection refused")
+                        ? "connection refused"
+                        : text(e);
+            default -> isCut(failure) ? "the connection was closed before the response was complete" : text(failure);
+        };
+    }
+
+    private static String tlsProblem(Throwable failure) {
+        String text = text(failure);
+        if (text.contains("PKIX path")) {
+            return "the server certificate is not signed by a trusted CA";
+        }
+        return isClientCertificateRejected(failure) ? "the server requires a valid client certificate" : text;
+    }
+
+    /** Whether the server has sent an alert about the client's certificate. Java names its own alerts in the same words. */
+    public static boolean isClientCertificateRejected(Throwable failure) {
+        String text = text(failure);
+        return text.contains("Received fatal alert")
+                && (text.contains("certificate_required") || text.contains("bad_certificate"));
+    }
+
+    /** Whether a certificate could not be parsed because it names no issuer. */
+    public static boolean isEmptyIssuer(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> text(cause).contains("Empty issuer DN"));
+    }
+
+    /** Whether the connection was closed before the response was complete. */
+    public static boolean isCut(Throwable failure) {
+        String message = text(failure);
+        return failure instanceof EOFException
+                || failure instanceof ClosedChannelException
+                || failure.getCause() instanceof EOFException
+                || message.contains("received no bytes")
+                || message.contains("EOF reached")
+                || message.contains("Connection reset")
+                || message.contains("Broken pipe")
+                || message.contains("chunked transfer encoding")
+                || message.contains("fixed content-length");
+    }
+
+    private static String text(Throwable failure) {
+        return Optional.ofNullable(failure.getMessage())
+                .orElse(failure.getClass().getSimpleName());
+    }
+}

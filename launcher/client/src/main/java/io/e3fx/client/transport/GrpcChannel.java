@@ -1,0 +1,51 @@
+package io.e3fx.client.transport;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Carries the gRPC calls of one client, as length-prefixed messages. Thread-safe. */
+public interface GrpcChannel extends AutoCloseable {
+
+    /**
+     * The start of a call.
+     *
+     * @param idleTimeout the longest silence in the response; zero for a stream that stays open in both directions
+     */
+    record Start(
+            Endpoint endpoint,
+            String path,
+            Map<String, String> metadata,
+            List<ByteBuffer> messages,
+            Duration idleTimeout) {}
+
+    record Status(int code, String message) {}
+
+    interface Call {
+        InputStream responses();
+
+        /** Valid after the end of the responses; absent if the member sent none. */
+        Optional<Status> status();
+
+        /** Does not block; a failure shows in the responses. */
+        void send(ByteBuffer message);
+
+        void cancel();
+    }
+
+    /**
+     * Starts a call and waits for the response headers.
+     *
+     * @throws NotSentException if the member cannot have received the request
+     * @throws IOException if it may have
+     */
+    Call open(Start start, Duration timeout) throws IOException, InterruptedException;
+
+    /** Cancels all calls. */
+    @Override
+    void close();
+}

@@ -1,0 +1,31 @@
+package io.e3fx.client.transport;
+
+import java.io.IOException;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Carries the HTTP/1.1 requests of one client. Thread-safe. */
+public interface HttpChannel extends AutoCloseable {
+
+    /** A request, whose target is the encoded path and query. */
+    record Message(
+            Endpoint endpoint, String method, String target, Map<String, String> headers, Optional<String> body) {}
+
+    record Head(int status, HttpHeaders headers) {}
+
+    /**
+     * Sends a request and waits for the head of the response.
+     *
+     * @throws NotSentException if the member cannot have received the request
+     * @throws IOException if it may have
+     */
+    Head send(Message request, Duration timeout, BodySubscriber<?> responseBody)
+            throws IOException, InterruptedException;
+
+    /** Aborts the requests in flight. */
+    @Override
+    void close();
+}

@@ -1,0 +1,78 @@
+package io.e3fx.client.v2;
+
+import static io.e3fx.json.JsonObject.EMPTY;
+import static io.e3fx.json.JsonObject.NULL;
+import static io.e3fx.json.JsonStyle.PLAIN;
+
+import io.e3fx.json.JsonObject;
+import io.e3fx.client.auth.Permission.Access;
+import io.e3fx.client.auth.User;
+import java.util.List;
+
+/** Reads and writes the bodies of {@code /v2/auth}. */
+final class AuthCodec {
+
+    private AuthCodec() {}
+
+    static boolean enabled(JsonObject json) {
+        return json.is("enabled");
+    }
+
+    static List<User> users(JsonObject json) {
+        return json.list("users", JsonObject.class).stream()
+                .map(AuthCodec::user)
+                .toList();
+    }
+
+    /** The roles are names in the response to a change, and objects in the response to a read. */
+    static User user(JsonObject json) {
+        List<String> roles = json.list("roles", Object.class).stream()
+                .map(role -> role instanceof JsonObject object ? object.text("role") : role.toString())
+                .toList();
+        return new User(json.text("user"), roles);
+    }
+
+    static List<AuthRole> roles(JsonObject json) {
+        return json.list("roles", JsonObject.class).stream()
+                .map(AuthCodec::role)
+                .toList();
+    }
+
+    static AuthRole role(JsonObject json) {
+        JsonObject keys = json.object("permissions").object("kv");
+        return new AuthRole(json.text("role"), keys.list("read", String.class), keys.list("write", String.class));
+    }
+
+    static String userWithPassword(String name, String password) {
+        return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", NULL));
+    }
+
+    /**
+     * Encodes a password change. The empty role list identifies it in the request log; etcd treats the list like null.
+     */
+    static String userWithNewPassword(String name, String password) {
+        return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", List.of()));
+    }
+
+    /** A change of a user's roles; the field is {@code grant} or {@code revoke}. */
+    static String userWithRoles(String name, String field, List<String> roles) {
+        return PLAIN.write(EMPTY.with("user", name).with("roles", NULL).with(field, roles.isEmpty() ? NULL : roles));
+    }
+
+    static String emptyRole(String name) {
+        return PLAIN.write(EMPTY.with("role", name).with("permissions", permissions(NULL, NULL)));
+    }
+
+    /** A change of a role's permissions; the field is {@code grant} or {@code revoke}. */
+    static String roleChange(String name, String field, Access access, List<String> patterns) {
+        Object keys = patterns.isEmpty() ? NULL : patterns;
+        return PLAIN.write(EMPTY.with("role", name)
+                .with("permissions", permissions(NULL, NULL))
+                .with(field, permissions(access == Access.WRITE ? NULL : keys, access == Access.READ ? NULL : keys)));
+    }
+
+    /** Each is a list, or null for none, as in etcd's own client. */
+    private static JsonObject permissions(Object read, Object write) {
+        return EMPTY.with("kv", EMPTY.with("read", read).with("write", write));
+    }
+}

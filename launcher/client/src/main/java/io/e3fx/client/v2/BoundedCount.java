@@ -1,0 +1,92 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.RejectedException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Counts v2 keys directory by directory, up to a limit. The API has no count, and a recursive read would make the server
+ * copy the whole tree. Used once, by one thread.
+ */
+final class BoundedCount implements Listing {
+
+    static final int MAX_KEYS = 1000;
+    static final int MAX_DIRECTORIES = 50;
+
+    private final V2Client member;
+    private final Queue<Key> unread = new ArrayDeque<>();
+    private int directories;
+    private int keys;
+    private boolean isComplete = true;
+
+    /** Takes a client of one member, so that no listing starts over at another one. */
+    BoundedCount(V2Client member) {
+        this.member = member;
+    }
+
+    KeyCount count(Key top) throws EtcdException, InterruptedException {
+        try {
+            read(top);
+            while (!unread.isEmpty()) {
+                readBelow(unread.remove());
+            }
+        } catch (LimitReached _) {
+            isComplete = false;
+        }
+        return new KeyCount(keys, isComplete ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST);
+    }
+
+    private void readBelow(Key directory) throws EtcdException, InterruptedException {
+        try {
+            read(directory);
+        } catch (RejectedException _) {
+            isComplete = false;
+        }
+    }
+
+    private void read(Key directory) throws EtcdException, InterruptedException {
+        try {
+            var _ = member.list(directory, this);
+        } catch (RejectedException rejected) {
+            if (!rejected.error().is(ErrorCode.KEY_NOT_FOUND)) {
+                throw rejected;
+            }
+        }
+    }
+
+    @Override
+    public void begin() {}
+
+    @Override
+    public void child(KeyNode child) {
+        if (!child.isDirectory()) {
+            if (keys == MAX_KEYS) {
+                throw new LimitReached();
+            }
+            keys++;
+        } else if (directories < MAX_DIRECTORIES) {
+            directories++;
+            unread.add(child.key());
+        } else {
+            isComplete = false;
+        }
+    }
+
+    @Override
+    public void received(long bytes) {}
+
+    /** Aborts a listing. */
+    private static final class LimitReached extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        LimitReached() {
+            super(null, null, false, false);
+        }
+    }
+}

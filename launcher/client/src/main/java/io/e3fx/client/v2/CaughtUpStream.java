@@ -1,0 +1,79 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** A v2 watch that starts at the current index, preceded by the events missed since an earlier index. */
+record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
+
+    /** With more events, reloading the keys is faster than fetching each event. */
+    private static final long MAX_EVENTS = 300;
+
+    private static final int BAD_REQUEST = 400;
+
+    /** Fetches the missed events from the stream's member. Closes the stream on failure. */
+    static WatchStream open(V2Client client, WatchStream stream, long since)
+            throws EtcdException, InterruptedException {
+        boolean isOpen = false;
+        try {
+            long until = stream.start().etcdIndex().orElse(0);
+            if (since > until + 1 || until - since > MAX_EVENTS) {
+                throw new RejectedException(cleared(since, until), stream.start().endpoint());
+            }
+            List<Event> missed = new ArrayList<>();
+            PastEvents.replay(
+                    client.via(stream.start().endpoint()),
+                    stream.start().value().from(since),
+                    until,
+                    missed::add);
+            isOpen = true;
+            return new CaughtUpStream(stream, List.copyOf(missed));
+        } finally {
+            if (!isOpen) {
+                stream.close();
+            }
+        }
+    }
+
+    private static EtcdError cleared(long since, long until) {
+        return new EtcdError(
+                EtcdException.Reason.COMPACTED,
+                BAD_REQUEST,
+                OptionalInt.of(ErrorCode.EVENT_INDEX_CLEARED),
+                "The events since that index cannot be replayed individually",
+                Optional.of(since + ", now " + until),
+                OptionalLong.of(until));
+    }
+
+    @Override
+    public Reply<Watch> start() {
+        return stream.start();
+    }
+
+    @Override
+    public boolean catchUp(long index, Consumer<? super Event> sink) {
+        missed.forEach(sink);
+        return true;
+    }
+
+    @Override
+    public Optional<Event> next() throws EtcdException, InterruptedException {
+        return stream.next();
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+}

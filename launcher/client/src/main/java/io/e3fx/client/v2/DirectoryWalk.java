@@ -1,0 +1,142 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.Scan;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Scans a v2 store depth first, with one directory per page. Subdirectories are visited from last to first, which is the order
+ * of exported files; only {@link Scan.Mode#BELOW} visits them from first to last. Used once, by one thread.
+ */
+public final class DirectoryWalk {
+    private final KeyAccess keys;
+    private final List<KeyRange> unreadable = new ArrayList<>();
+    private boolean hasListed;
+
+    public DirectoryWalk(KeyAccess keys) {
+        this.keys = keys;
+    }
+
+    public Scan.Coverage read(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+        if (scan.mode() == Scan.Mode.PREFIX_IN_SMALL_PAGES) {
+            throw new IllegalArgumentException("the v2 API cannot read by prefix");
+        }
+        for (Key top : scan.paths()) {
+            Deque<Key> unread = new ArrayDeque<>(List.of(top));
+            while (!unread.isEmpty()) {
+                Key next = unread.pop();
+                visit(next, next.equals(top), scan, sink).forEach(unread::push);
+                sink.pageEnded(new Scan.Page(0, 0, Duration.ZERO, unread.isEmpty()));
+            }
+        }
+        return new Scan.Coverage(OptionalLong.empty(), unreadable, hasListed);
+    }
+
+    /** Reports one node with its children, and returns the subdirectories, the next one to visit last. */
+    private List<Key> visit(Key path, boolean isTop, Scan scan, Scan.Sink sink)
+            throws EtcdException, InterruptedException {
+        boolean isBelow = scan.mode() == Scan.Mode.BELOW;
+        Response response = new Response(sink, scan.wantsValues());
+        Optional<KeyNode> node = list(path, response, isBelow);
+        if (node.isEmpty()) {
+            if (isTop && !isBelow) {
+                throw RejectedException.notFound(path);
+            }
+            response.begin();
+        } else if (node.get().isDirectory()) {
+            hasListed = true;
+            sink.listed(node.get(), response.isEmpty);
+        } else if (!isBelow) {
+            sink.entry(node.get());
+        }
+        return isBelow ? response.directories.reversed() : response.directories;
+    }
+
+    private Optional<KeyNode> list(Key path, Response response, boolean skipsUnreadable)
+            throws EtcdException, InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        try {
+            return keys.list(path, response).node();
+        } catch (SinkException aborted) {
+            throw aborted.failure;
+        } catch (RejectedException rejected) {
+            if (!skipsUnreadable || !rejected.is(EtcdException.Reason.PERMISSION_DENIED)) {
+                throw rejected;
+            }
+            // '0' is the byte after the slash.
+            unreadable.add(new KeyRange(path.prefix(), path.bytes().concat(Bytes.of("0"))));
+            return Optional.empty();
+        }
+    }
+
+    /** Carries a failure of the sink through a listing. */
+    private static final class SinkException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final EtcdException failure;
+
+        SinkException(EtcdException failure) {
+            super(failure);
+            this.failure = failure;
+        }
+    }
+
+    private static final class Response implements Listing {
+        private final Scan.Sink sink;
+        private final boolean wantsValues;
+        private final List<Key> directories = new ArrayList<>();
+        private boolean isEmpty = true;
+
+        Response(Scan.Sink sink, boolean wantsValues) {
+            this.sink = sink;
+            this.wantsValues = wantsValues;
+        }
+
+        @Override
+        public void begin() {
+            if (!isEmpty) {
+                sink.pageDiscarded();
+            }
+            directories.clear();
+            isEmpty = true;
+        }
+
+        @Override
+        public void child(KeyNode child) {
+            isEmpty = false;
+            try {
+                if (child.isDirectory()) {
+                    directories.add(child.key());
+                    sink.subdirectory(child);
+                } else {
+                    sink.entry(child);
+                }
+            } catch (EtcdException failure) {
+                throw new SinkException(failure);
+            }
+        }
+
+        @Override
+        public boolean wantsValues() {
+            return wantsValues;
+        }
+
+        @Override
+        public void received(long bytes) {}
+    }
+}

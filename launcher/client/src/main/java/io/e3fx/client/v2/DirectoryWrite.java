@@ -1,0 +1,48 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+
+/** A write of a v2 directory. */
+public sealed interface DirectoryWrite extends Write.Extension {
+    /** Whether a directory was not created because it already exists. */
+    static boolean isAlreadyThere(Write write, WriteOutcome outcome) {
+        return write instanceof Create
+                && outcome instanceof WriteOutcome.Conflict conflict
+                && conflict.current().filter(KeyNode::isDirectory).isPresent();
+    }
+
+    @Override
+    default Guard guard() {
+        return switch (this) {
+            case Create _ -> Guard.ABSENT;
+            case Set _ -> Guard.NONE;
+            case Update _, Delete _ -> Guard.PRESENT;
+        };
+    }
+
+    @Override
+    default boolean isGuarded() {
+        return !(this instanceof Set);
+    }
+
+    @Override
+    default boolean isDelete() {
+        return this instanceof Delete;
+    }
+
+    record Create(Key key, Ttl ttl) implements DirectoryWrite {}
+
+    /** Creates a directory, replacing a key of that name. */
+    record Set(Key key, Ttl ttl) implements DirectoryWrite {}
+
+    /** Sets or removes the TTL of a directory. */
+    record Update(Key key, Ttl ttl) implements DirectoryWrite {}
+
+    /** Deletes an empty directory. Hidden keys count as contents. */
+    record Delete(Key key) implements DirectoryWrite {}
+}

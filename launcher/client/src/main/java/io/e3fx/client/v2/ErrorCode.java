@@ -1,0 +1,58 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.http.Response;
+import io.e3fx.client.http.Request;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/** The v2 API error codes that callers need to distinguish. */
+public final class ErrorCode {
+    public static final int KEY_NOT_FOUND = 100;
+    public static final int COMPARE_FAILED = 101;
+    public static final int NOT_A_FILE = 102;
+    public static final int NOT_A_DIRECTORY = 104;
+    public static final int KEY_EXISTS = 105;
+    public static final int ROOT_READ_ONLY = 107;
+    public static final int DIRECTORY_NOT_EMPTY = 108;
+    public static final int UNAUTHORIZED = 110;
+    public static final int RAFT_INTERNAL = 300;
+
+    /** The requested waitIndex is older than the retained history, so the caller must reload. */
+    public static final int EVENT_INDEX_CLEARED = 401;
+
+    private static final int HTTP_UNAUTHORIZED = 401;
+
+    private ErrorCode() {}
+
+    public static Reason reason(int code) {
+        return switch (code) {
+            case KEY_NOT_FOUND -> Reason.NOT_FOUND;
+            case UNAUTHORIZED -> Reason.PERMISSION_DENIED;
+            case RAFT_INTERNAL -> Reason.NO_QUORUM;
+            case EVENT_INDEX_CLEARED -> Reason.COMPACTED;
+            default -> Reason.REJECTED;
+        };
+    }
+
+    /** The error for both a wrong password and a missing permission. */
+    public static EtcdError unauthorized() {
+        return new EtcdError(
+                Reason.PERMISSION_DENIED,
+                HTTP_UNAUTHORIZED,
+                OptionalInt.of(UNAUTHORIZED),
+                "The request requires user authentication",
+                Optional.of("Insufficient credentials"),
+                OptionalLong.empty());
+    }
+
+    static Optional<EtcdError> decode(Request request, Response response) throws IOException {
+        // A response to HEAD has no body.
+        return request.method() == Request.Method.HEAD && response.status() == HTTP_UNAUTHORIZED
+                ? Optional.of(unauthorized())
+                : response.error(ErrorCode::reason);
+    }
+}

@@ -1,0 +1,60 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.Attempt;
+import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Reply;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.http.Response;
+import io.e3fx.client.http.JsonLines;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A watch over a streaming HTTP response. */
+final class HttpWatchStream implements WatchStream {
+
+    private final Response response;
+    private final Reply<Watch> start;
+    private final JsonLines<Event> lines;
+
+    HttpWatchStream(Response response, Watch watch) {
+        this.response = response;
+        this.start = response.reply(watch);
+        response.body().idleTimeout(Optional.empty());
+        this.lines = new JsonLines<>(response, KeysCodec::event);
+    }
+
+    @Override
+    public Reply<Watch> start() {
+        return start;
+    }
+
+    @Override
+    public Optional<Event> next() throws EtcdException, InterruptedException {
+        if (response.body().isClosed()) {
+            return Optional.empty();
+        }
+        try {
+            return lines.next();
+        } catch (IOException e) {
+            boolean closedHere = response.body().isClosed();
+            close();
+            if (EndpointRotation.isInterruption(e)) {
+                throw EndpointRotation.interruption(e);
+            }
+            if (closedHere) {
+                return Optional.empty();
+            }
+            throw new UnavailableException(List.of(Attempt.of(response.endpoint(), e)), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        response.close();
+    }
+}

@@ -1,0 +1,35 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Watch;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Fetches events from a member's v2 history, one at a time. Stateless. */
+final class PastEvents {
+
+    /** How long to wait before concluding that the history has no more events. Refreshes leave gaps in its indexes. */
+    private static final Duration WAIT = Duration.ofMillis(700);
+
+    private PastEvents() {}
+
+    /**
+     * Delivers all events from the watch's waitIndex up to the given index.
+     *
+     * @param until an index that the member has already applied
+     */
+    static void replay(V2Client member, Watch watch, long until, Consumer<? super Event> sink)
+            throws EtcdException, InterruptedException {
+        long next = watch.waitIndex().orElseThrow();
+        while (next <= until) {
+            Optional<Event> event = member.poll(watch.from(next), WAIT).value();
+            if (event.isEmpty() || event.get().node().modRevision() > until) {
+                return;
+            }
+            sink.accept(event.get());
+            next = event.get().node().modRevision() + 1;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.e3fx.client.v2;
+
+/** Options for {@link V2Client#get}. */
+public enum ReadOption {
+    /** The whole subtree instead of one level. */
+    RECURSIVE("recursive"),
+    /** Children in the order of their keys' bytes; otherwise any order. */
+    SORTED("sorted"),
+    /** A linearizable read, which sees all completed writes but requires a leader. */
+    QUORUM("quorum");
+
+    private final String parameter;
+
+    ReadOption(String parameter) {
+        this.parameter = parameter;
+    }
+
+    String parameter() {
+        return parameter;
+    }
+}

@@ -1,0 +1,445 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.http.Response;
+import io.e3fx.client.http.Failover;
+import io.e3fx.client.http.JsonBody;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Transport;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A client of etcd's v2 API.
+ *
+ * <p>A key is a path such as {@code /a/b} and may contain any character. The leading slash is optional; empty, {@code
+ * .} and {@code ..} segments are normalized.
+ */
+public final class V2Client implements ClusterClient {
+
+    private static final int BAD_REQUEST = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int UNAVAILABLE = 503;
+
+    private final Transport transport;
+    private final Failover failover;
+    private final boolean ownsTransport;
+
+    public V2Client(List<Endpoint> endpoints) {
+        this(endpoints, ClientOptions.defaults());
+    }
+
+    public V2Client(List<Endpoint> endpoints, ClientLimits limits) {
+        this(endpoints, ClientOptions.defaults().withLimits(limits));
+    }
+
+    public V2Client(List<Endpoint> endpoints, ClientOptions options) {
+        this(endpoints, new Transport(options), true);
+    }
+
+    /** A client of one e3fx member that presents its admin token, which permits membership changes while auth is enabled. */
+    public static V2Client withAdminToken(Endpoint member, String token) {
+        Transport transport = new Transport(ClientOptions.defaults(), Optional.of("Bearer " + token));
+        return new V2Client(List.of(member), transport, true);
+    }
+
+    private V2Client(List<Endpoint> endpoints, Transport transport, boolean ownsTransport) {
+        this.transport = transport;
+        this.failover = new Failover(endpoints, transport, ErrorCode::decode);
+        this.ownsTransport = ownsTransport;
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return failover.endpoints();
+    }
+
+    @Override
+    public V2Client via(Endpoint endpoint) {
+        return new V2Client(List.of(endpoint), transport, false);
+    }
+
+    @Override
+    public void useEndpoints(List<Endpoint> endpoints) {
+        failover.use(endpoints);
+    }
+
+    /**
+     * Sends a raw request and returns the response, even if it is an error. A write fails over only if it was
+     * definitely not sent.
+     */
+    public RawReply send(RawRequest request) throws EtcdException, InterruptedException {
+        return failover.execute(
+                        request.request(),
+                        _ -> true,
+                        response -> new RawReply(
+                                response.endpoint(),
+                                response.status(),
+                                response.headers().map(),
+                                response.text()))
+                .value();
+    }
+
+    /** Reads a key, or a directory with its visible children. */
+    public Reply<KeyNode> get(String key, ReadOption... options) throws EtcdException, InterruptedException {
+        Request request = Request.ofKey(Request.Method.GET, key);
+        for (ReadOption option : Arrays.asList(options)) {
+            request = request.query(option.parameter(), "true");
+        }
+        return failover.execute(request, response -> response.json(KeysCodec::event).node());
+    }
+
+    @Override
+    public KeyAccess keys() {
+        return new V2Keys(this, transport.cluster(), failover.scheduler(), Retries.brief(failover.scheduler()));
+    }
+
+    /** Reads a key, or a directory whose children are streamed to the listing. */
+    Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        return failover.execute(Request.ofDirectory(Request.Method.GET, requestPath(directory)), response -> {
+            listing.begin();
+            return response.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
+        });
+    }
+
+    @Override
+    public Reply<Boolean> exists(Key key) throws EtcdException, InterruptedException {
+        return failover.execute(
+                Request.ofDirectory(Request.Method.HEAD, requestPath(key)), status -> status == NOT_FOUND, response -> {
+                    response.text();
+                    return response.isSuccess();
+                });
+    }
+
+    @Override
+    public long newestIndex(Key directory) throws EtcdException, InterruptedException {
+        return probe(directory).etcdIndex().orElse(0);
+    }
+
+    @Override
+    public Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException {
+        Reply<Boolean> before = probe(directory);
+        KeyCount count = new BoundedCount(via(before.endpoint())).count(directory);
+        return before.map(_ -> count);
+    }
+
+    /** Requests a key that is unlikely to exist, because etcd lists a directory even for HEAD. */
+    private Reply<Boolean> probe(Key directory) throws EtcdException, InterruptedException {
+        return exists(directory.child("_index"));
+    }
+
+    /** Creates or replaces a key without a TTL. */
+    public Reply<Event> set(String key, String value) throws EtcdException, InterruptedException {
+        return set(key, value, Ttl.NONE);
+    }
+
+    /** Creates or replaces a key. {@link Ttl#NONE} removes an existing TTL. */
+    public Reply<Event> set(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(Request.ofKey(Request.Method.PUT, key).form("value", value), ttl);
+    }
+
+    /** Creates a key. Fails with {@link ErrorCode#KEY_EXISTS} if the path exists. */
+    public Reply<Event> create(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(
+                Request.ofKey(Request.Method.PUT, key)
+                        .query("prevExist", "false")
+                        .form("value", value),
+                ttl);
+    }
+
+    /** Updates a key. Fails with {@link ErrorCode#KEY_NOT_FOUND} if it does not exist. */
+    public Reply<Event> update(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(
+                Request.ofKey(Request.Method.PUT, key)
+                        .query("prevExist", "true")
+                        .form("value", value),
+                ttl);
+    }
+
+    /** Sets a new TTL on an existing key without changing its value or notifying watchers. */
+    public Reply<Event> refresh(String key, Ttl.Seconds ttl) throws EtcdException, InterruptedException {
+        return write(
+                Request.ofKey(Request.Method.PUT, key)
+                        .query("prevExist", "true")
+                        .form("refresh", "true"),
+                ttl);
+    }
+
+    /** Refreshes the TTL if the condition holds, and otherwise fails with {@link ErrorCode#COMPARE_FAILED}. */
+    public Reply<Event> refresh(String key, Ttl.Seconds ttl, Guard.Matches condition)
+            throws EtcdException, InterruptedException {
+        return write(conditional(Request.Method.PUT, key, condition).form("refresh", "true"), ttl);
+    }
+
+    /** Changes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
+    public Reply<Event> compareAndSwap(String key, String value, Guard.Matches condition, Ttl ttl)
+            throws EtcdException, InterruptedException {
+        return write(conditional(Request.Method.PUT, key, condition).form("value", value), ttl);
+    }
+
+    /** Deletes a key. Fails with {@link ErrorCode#NOT_A_FILE} for a directory. */
+    public Reply<Event> delete(String key) throws EtcdException, InterruptedException {
+        return write(Request.ofKey(Request.Method.DELETE, key));
+    }
+
+    /**
+     * Deletes a key or an empty directory. Fails with {@link ErrorCode#DIRECTORY_NOT_EMPTY} even if all children are
+     * hidden.
+     */
+    public Reply<Event> deleteDirectory(String key) throws EtcdException, InterruptedException {
+        return write(Request.ofKey(Request.Method.DELETE, key).query("dir", "true"));
+    }
+
+    /** Deletes a key, or a directory recursively, including hidden keys. */
+    public Reply<Event> deleteRecursively(String key) throws EtcdException, InterruptedException {
+        return write(Request.ofKey(Request.Method.DELETE, key).query("recursive", "true"));
+    }
+
+    /** Removes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
+    public Reply<Event> compareAndDelete(String key, Guard.Matches condition)
+            throws EtcdException, InterruptedException {
+        return write(conditional(Request.Method.DELETE, key, condition));
+    }
+
+    /** Creates a key in a directory, named after the cluster's next index and padded to 20 digits. */
+    public Reply<Event> createInOrder(String directory, String value, Ttl ttl)
+            throws EtcdException, InterruptedException {
+        return write(Request.ofKey(Request.Method.POST, directory).form("value", value), ttl);
+    }
+
+    /** Creates a directory. Fails with {@link ErrorCode#KEY_EXISTS} if the path exists. */
+    public Reply<Event> mkdir(String key, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(directory(key).query("prevExist", "false"), ttl);
+    }
+
+    /**
+     * Creates a directory, replacing any key with that name. Fails with {@link ErrorCode#NOT_A_FILE} if the directory
+     * exists.
+     */
+    public Reply<Event> setDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(directory(key), ttl);
+    }
+
+    /** Sets or removes the TTL of an existing directory. */
+    public Reply<Event> updateDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(directory(key).query("prevExist", "true"), ttl);
+    }
+
+    /**
+     * Waits for the first event since the watch's waitIndex, or for the next event if it has none. Fails with {@link
+     * ErrorCode#EVENT_INDEX_CLEARED} if the index is too old. Fails over only until the response starts.
+     *
+     * @param maxWait how long to wait once the response has started
+     * @return a reply with the {@code etcdIndex} at the start of the watch, and no event on timeout
+     */
+    public Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
+        return new LongPoll(failover).poll(watch, maxWait);
+    }
+
+    /**
+     * Waits for one event as {@link #poll} does, but without a timeout. If the connection breaks, resumes from the
+     * original index so that no event is missed.
+     *
+     * @throws UnavailableException if no endpoint accepts the watch, or it is repeatedly closed immediately
+     */
+    public Reply<Event> await(Watch watch) throws EtcdException, InterruptedException {
+        return new LongPoll(failover).await(watch);
+    }
+
+    @Override
+    public WatchStream follow(Key directory, long since) throws EtcdException, InterruptedException {
+        WatchStream stream = stream(Watch.subtree(Key.of(requestPath(directory))));
+        return since == 0 ? stream : CaughtUpStream.open(this, stream, since);
+    }
+
+    /** Opens a streaming watch. The caller closes it. */
+    public WatchStream stream(Watch watch) throws EtcdException, InterruptedException {
+        return new HttpWatchStream(failover.open(LongPoll.request(watch).query("stream", "true")), watch);
+    }
+
+    @Override
+    public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
+        return failover.confirm();
+    }
+
+    @Override
+    public Reply<List<Member>> members() throws EtcdException, InterruptedException {
+        return failover.execute(Request.get("/v2/members"), response -> response.object(ClusterCodec::members));
+    }
+
+    /** Returns the leader; absent if no responding member knows one. */
+    public Reply<Optional<Member>> leader() throws EtcdException, InterruptedException {
+        Optional<Reply<Optional<Member>>> none = Optional.empty();
+        Optional<UnavailableException> failure = Optional.empty();
+        for (Endpoint endpoint : endpoints()) {
+            try {
+                Reply<Optional<Member>> reply = new Failover(List.of(endpoint), transport, ErrorCode::decode)
+                        .execute(Request.get("/v2/members/leader"), status -> status == UNAVAILABLE, V2Client::leader);
+                if (reply.value().isPresent()) {
+                    return reply;
+                }
+                none = Optional.of(reply);
+            } catch (UnavailableException e) {
+                failure = Optional.of(e);
+            }
+        }
+        if (none.isPresent()) {
+            return none.get();
+        }
+        throw failure.orElseThrow();
+    }
+
+    public MembersClient membership() {
+        return new MembersClient(failover);
+    }
+
+    public AuthClient auth() {
+        return new AuthClient(failover);
+    }
+
+    @Override
+    public AccountAccess accounts() {
+        return new V2AccountAccess(auth());
+    }
+
+    @Override
+    public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
+        return failover.execute(Request.get("/v2/stats/self"), response -> response.object(ClusterCodec::stats));
+    }
+
+    /** Returns the version of the responding member. */
+    public Reply<ServerVersion> version() throws EtcdException, InterruptedException {
+        return failover.execute(Request.get("/version"), response -> response.object(ClusterCodec::version));
+    }
+
+    /** Checks whether the responding member is connected to a leader. Ignores NOSPACE, which does not affect v2. */
+    public Reply<Health> health() throws EtcdException, InterruptedException {
+        return failover.execute(
+                Request.get("/health").query("exclude", "NOSPACE"), status -> status == UNAVAILABLE, response -> {
+                    response.text();
+                    return response.isSuccess() ? Health.HEALTHY : Health.UNHEALTHY;
+                });
+    }
+
+    /** Whether a member of e3fx is ready and has a quorum, whatever alarms are active. */
+    public boolean isReady() throws EtcdException, InterruptedException {
+        Request health = Request.get("/health").query("exclude", "NOSPACE");
+        String verdict = failover.execute(health, status -> status == UNAVAILABLE, Response::text)
+                .value();
+        if (verdict.contains("ALARM")) {
+            // Use /readyz only with an alarm: without a leader it blocks, whereas /health responds immediately.
+            Request ready = Request.get("/readyz").query("exclude", "data_corruption");
+            return failover.execute(ready, status -> status == UNAVAILABLE, Response::text)
+                    .value()
+                    .startsWith("ok");
+        }
+        return verdict.contains("\"true\"");
+    }
+
+    /** The client URLs of all members, sorted, as {@code /v2/machines} gives them. */
+    public Reply<List<String>> machines() throws EtcdException, InterruptedException {
+        return failover.execute(
+                Request.get("/v2/machines"),
+                response -> Arrays.stream(response.text().split(", "))
+                        .filter(url -> !url.isEmpty())
+                        .toList());
+    }
+
+    @Override
+    public void close() {
+        if (ownsTransport) {
+            transport.close();
+        }
+    }
+
+    /** Parses the event in a response; absent if the request failed or was not for a key, or the body was truncated. */
+    public static Optional<Event> event(RawReply reply) {
+        byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
+        if (!reply.isSuccess() || bytes.length == 0) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(JsonBody.read(new ByteArrayInputStream(bytes), bytes.length, KeysCodec::event));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Reply<Event> write(Request request, Ttl ttl) throws EtcdException, InterruptedException {
+        return write(ttl.time()
+                .map(time -> request.form("ttl", Long.toString(time.seconds())))
+                .orElseGet(request::withForm));
+    }
+
+    private Reply<Event> write(Request request) throws EtcdException, InterruptedException {
+        return failover.execute(request, response -> response.json(KeysCodec::event));
+    }
+
+    /** A role for {@code /app/*} permits listing and watching {@code /app/}, but not {@code /app}. */
+    private String requestPath(Key key) {
+        String prefix = key.prefix().text();
+        return prefix.equals(transport.directory()) ? prefix : key.bytes().text();
+    }
+
+    private static Request directory(String key) {
+        return Request.ofKey(Request.Method.PUT, key).query("dir", "true");
+    }
+
+    /** Rejects a request that the API cannot express. */
+    static RejectedException unsupported(String message) {
+        return new RejectedException(EtcdError.of(EtcdException.Reason.REJECTED, BAD_REQUEST, message));
+    }
+
+    private static Request conditional(Request.Method method, String key, Guard.Matches condition)
+            throws RejectedException {
+        if (condition.value().filter(Bytes::isEmpty).isPresent()) {
+            throw unsupported("the v2 API cannot compare with an empty value");
+        }
+        Request request = Request.ofKey(method, key);
+        if (condition.modRevision().isPresent()) {
+            request = request.query(
+                    "prevIndex", Long.toString(condition.modRevision().getAsLong()));
+        }
+        return condition.value().isPresent()
+                ? request.query("prevValue", condition.value().get().text())
+                : request;
+    }
+
+    private static Optional<Member> leader(Response response) throws IOException {
+        if (response.isSuccess()) {
+            return Optional.of(response.object(ClusterCodec::member));
+        }
+        response.text();
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,200 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Adapts the v2 API to the v3 model: guards become conditions, and failed conditions become conflicts. Thread-safe. */
+final class V2Keys implements KeyAccess {
+    private final V2Client client;
+    private final Optional<ClusterIdentity> cluster;
+    private final Scheduler scheduler;
+    private final Retries retries;
+
+    V2Keys(V2Client client, Optional<ClusterIdentity> cluster, Scheduler scheduler, Retries retries) {
+        this.client = client;
+        this.cluster = cluster;
+        this.scheduler = scheduler;
+        this.retries = retries;
+    }
+
+    @Override
+    public KeyAccess withRetries(BooleanSupplier isCancelled) {
+        return new V2Keys(client, cluster, scheduler, Retries.forTask(scheduler, isCancelled));
+    }
+
+    @Override
+    public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+        try {
+            Reply<KeyNode> reply = retries.read(() -> client.list(directory, listing));
+            return new Lookup(Optional.of(reply.value()), reply.etcdIndex().orElse(0));
+        } catch (RejectedException rejected) {
+            if (!isMissing(rejected.error())) {
+                throw rejected;
+            }
+            return new Lookup(Optional.empty(), rejected.error().etcdIndex().orElse(0));
+        }
+    }
+
+    @Override
+    public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
+        return new DirectoryWalk(this).read(scan, sink);
+    }
+
+    /** A v2 listing omits no values. */
+    @Override
+    public List<KeyNode> readAll(List<Key> keys) {
+        return List.of();
+    }
+
+    @Override
+    public Optional<Instant> leaseExpiration(long lease) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Revisions> revisions() {
+        return Optional.empty();
+    }
+
+    @Override
+    public WriteOutcome write(Write write) {
+        Optional<Long> since = cluster.map(identity -> identity.newestIndex() + 1);
+        // A refresh has no event that would show whether it was applied.
+        boolean isRepeatable = write.isGuarded() && !(write instanceof Write.SetTtl) && since.isPresent();
+        try {
+            return new WriteOutcome.Applied(retries.write(
+                    () -> send(write).value(),
+                    _ -> true,
+                    () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
+                    isRepeatable));
+        } catch (RejectedException rejected) {
+            return conflict(write.key(), rejected.error()).orElseGet(() -> new WriteOutcome.Rejected(rejected));
+        } catch (EtcdException failure) {
+            return WriteOutcome.of(failure);
+        } catch (InterruptedException _) {
+            return WriteOutcome.interrupted();
+        }
+    }
+
+    @Override
+    public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
+        new SingleWrites(this, isStopped, listener).apply(mutation, maxInFlight, scheduler);
+    }
+
+    private Reply<Event> send(Write write) throws EtcdException, InterruptedException {
+        if (!write.key().bytes().isText() || !write.value().isText()) {
+            throw V2Client.unsupported("the v2 API cannot store binary keys or values");
+        }
+        String key = write.key().bytes().text();
+        String value = write.value().text();
+        Ttl ttl = write.ttl();
+        return switch (write) {
+            case Write.Put put ->
+                switch (put.guard()) {
+                    case Guard.Matches matches -> client.compareAndSwap(key, value, matches, ttl);
+                    case Guard.Existence.ANY -> client.set(key, value, ttl);
+                    case Guard.Existence.MUST_NOT_EXIST -> client.create(key, value, ttl);
+                    case Guard.Existence.MUST_EXIST -> client.update(key, value, ttl);
+                };
+            case Write.Append _ -> client.createInOrder(key, value, ttl);
+            case Write.SetTtl _, Write.Delete _
+            when write.guard().equals(Guard.ABSENT) ->
+                throw V2Client.unsupported("the v2 API can require a missing key only for a put");
+            case Write.SetTtl refresh ->
+                refresh.guard() instanceof Guard.Matches matches
+                        ? client.refresh(key, refresh.ttl(), matches)
+                        : client.refresh(key, refresh.ttl());
+            case Write.Delete delete ->
+                delete.guard() instanceof Guard.Matches matches
+                        ? client.compareAndDelete(key, matches)
+                        : client.delete(key);
+            case Write.DeletePrefix prefix
+            when prefix.isGuarded() -> throw V2Client.unsupported("the v2 API cannot compare a directory");
+            case Write.DeletePrefix _ -> client.deleteRecursively(key);
+            case DirectoryWrite.Create _ -> client.mkdir(key, ttl);
+            case DirectoryWrite.Set _ -> client.setDirectory(key, ttl);
+            case DirectoryWrite.Update _ -> client.updateDirectory(key, ttl);
+            case DirectoryWrite.Delete _ -> client.deleteDirectory(key);
+            case Write.Extension _ ->
+                throw V2Client.unsupported("the v2 API does not support this write of " + write.key());
+        };
+    }
+
+    /** Empty unless a guard has failed and the entry that caused the failure can be read. */
+    private Optional<WriteOutcome> conflict(Key key, EtcdError error) {
+        try {
+            if (isMissing(error)) {
+                return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));
+            }
+            if (error.is(ErrorCode.COMPARE_FAILED)) {
+                return Optional.of(new WriteOutcome.Conflict(key, read(key).node()));
+            }
+            if (error.is(ErrorCode.KEY_EXISTS)) {
+                return read(key).node().map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
+            }
+        } catch (EtcdException _) {
+            // The caller reports the write's own error.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    /** A key whose name has lost bytes does exist, but cannot be requested by that name. */
+    private static boolean isMissing(EtcdError error) {
+        return error.is(ErrorCode.KEY_NOT_FOUND)
+                && error.cause().map(Bytes::of).filter(LostBytes::areIn).isEmpty();
+    }
+
+    /** v2 cannot read past states, so its events show whether a write was applied. */
+    private Optional<Event> findEvent(Write write, long since) throws EtcdException, InterruptedException {
+        Reply<Boolean> newest = client.confirm();
+        List<Event> events = new ArrayList<>();
+        PastEvents.replay(
+                client.via(newest.endpoint()),
+                Watch.key(write.key()).from(since),
+                newest.etcdIndex().orElse(0),
+                events::add);
+        return events.stream().filter(event -> mayHaveCaused(write, event)).findFirst();
+    }
+
+    /** An identical write by another client also counts. */
+    private static boolean mayHaveCaused(Write write, Event event) {
+        KeyNode node = event.node();
+        if (!node.key().equals(write.key()) || event.action().isRemoval() != write.isDelete()) {
+            return false;
+        }
+        return switch (write) {
+            case Write.Put put -> node.value().equals(Optional.of(put.value()));
+            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _ -> event.action() != Action.EXPIRE;
+            case Write.Extension _ -> node.isDirectory();
+            case Write.Append _, Write.SetTtl _ -> false;
+        };
+    }
+}

@@ -1,0 +1,31 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+
+/** The v2 API's rules for names. */
+public final class V2Names {
+    private static final Bytes HIDDEN_PREFIX = Bytes.of("_");
+
+    private V2Names() {}
+
+    /** Whether v2 stores the key under exactly this name, which must be an absolute, normalized path in UTF-8. */
+    public static boolean isValid(Key key) {
+        String path = key.bytes().text() + "/";
+        return key.bytes().isText()
+                && path.startsWith("/")
+                && !path.contains("//")
+                && !path.contains("/./")
+                && !path.contains("/../");
+    }
+
+    /** Whether listings omit the key, because its name begins with an underscore. */
+    public static boolean isHidden(Key key) {
+        return key.name().startsWith(HIDDEN_PREFIX);
+    }
+
+    /** Whether the key or a directory above it is hidden. */
+    public static boolean isInHidden(Key key) {
+        return isHidden(key) || key.ancestors().stream().anyMatch(V2Names::isHidden);
+    }
+}

@@ -1,0 +1,328 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.GrpcException;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Attempt;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.Reply;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.messages.WatchProgressRequest;
+import io.e3fx.messages.WatchRequest;
+import io.e3fx.messages.WatchResponse;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A watch that reports directories, too, although the API has none: a directory exists from its first key to its last. It
+ * reports only directories that a caller has seen.
+ *
+ * <p>It sends no request per event. A leased key is reported with its lease ID and without a TTL. Deletes that may have
+ * emptied a directory are checked in batches, and events are held back until that check is done, so that a watch that
+ * resumes after the last delivered event misses nothing.
+ */
+final class ChangeStream implements WatchStream {
+
+    /** The pause between two checks for empty directories. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+    /** Triggers the check early, to limit the memory used by held-back events. */
+    private static final long MAX_HELD_BYTES = 4 << 20;
+
+    /** How long {@link #catchUp} waits for a response. etcd syncs watchers every 100 ms; busy members take longer. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
+
+    /** etcd drops a progress request that arrives before the watch is synced, so it is repeated. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
+
+    private final V3Calls calls;
+    private final boolean hasAllKeys;
+    private final Set<Key> directories;
+    private final V3Calls.Opened<WatchResponse> opened;
+    private final Reply<Watch> start;
+    private final Deque<Event> ready = new ArrayDeque<>();
+    private final EmptyDirectories emptied;
+
+    /** A read of the next response that is in progress on another thread. */
+    private @Nullable Future<Optional<WatchResponse>> readAhead;
+
+    private long nextCheckNanos;
+    private long heldBytes;
+    private volatile long revision;
+    private boolean isPart;
+
+    /** The number of revisions in the fragments of the current response. */
+    private int batchRevisions;
+
+    /** All events up to this revision were received. */
+    private long syncedRevision;
+
+    /**
+     * Wraps an open watch call.
+     *
+     * @param calls sends requests to the watched member
+     * @param directories the directories that callers have seen; updated as they are created and emptied
+     * @param hasAllKeys whether the watch covers the whole keyspace
+     */
+    ChangeStream(
+            V3Calls calls,
+            Set<Key> directories,
+            V3Calls.Opened<WatchResponse> opened,
+            Reply<Watch> start,
+            boolean hasAllKeys) {
+        this.hasAllKeys = hasAllKeys;
+        this.calls = calls;
+        this.nextCheckNanos = calls.scheduler().nanoTime();
+        this.directories = directories;
+        this.opened = opened;
+        this.start = start;
+        this.syncedRevision = start.etcdIndex().orElse(0);
+        this.emptied = new EmptyDirectories(calls, directories);
+    }
+
+    @Override
+    public Reply<Watch> start() {
+        return start;
+    }
+
+    @Override
+    public boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
+        boolean requestsProgress = syncedRevision < index && PastChanges.hasOrderedProgress(calls);
+        while (syncedRevision < index) {
+            awaitResponse(requestsProgress);
+            if (!receive()) {
+                return false;
+            }
+            ready.forEach(sink);
+            ready.clear();
+        }
+        return true;
+    }
+
+    /** Without a progress notification, a range without changes looks the same as a watcher that lags. */
+    private void awaitResponse(boolean requestsProgress) throws EtcdException, InterruptedException {
+        for (long i = MAX_SILENCE.dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
+            if (requestsProgress) {
+                requestProgress();
+            }
+            if (respondsWithin(PROGRESS_INTERVAL.toNanos())) {
+                return;
+            }
+        }
+        close();
+        throw GrpcErrors.rejected(
+                Reason.COMPACTED,
+                "The member did not confirm that the watch has caught up",
+                start.value().key(),
+                syncedRevision,
+                start.endpoint());
+    }
+
+    @Override
+    public Optional<Event> next() throws EtcdException, InterruptedException {
+        while (ready.isEmpty()) {
+            if (!receive()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(ready.remove());
+    }
+
+    /**
+     * Receives one response, and more while events are held back: a caller that resumed after half a revision would miss the
+     * rest of it. Returns false if the stream ended first.
+     */
+    private boolean receive() throws EtcdException, InterruptedException {
+        heldBytes = 0;
+        boolean isComplete = false;
+        try {
+            while (!isComplete) {
+                Optional<WatchResponse> response = readAhead == null ? response() : finish(readAhead);
+                if (response.isEmpty()) {
+                    return false;
+                }
+                take(response.get());
+                if (!isPart && emptied.hasCandidates() && !respondsBeforeCheck()) {
+                    ready.addAll(emptied.remove(revision));
+                    nextCheckNanos = calls.scheduler().nanoTime() + CHECK_INTERVAL.toNanos();
+                }
+                isComplete = !isPart && !emptied.hasCandidates();
+            }
+            return true;
+        } finally {
+            if (!isComplete) {
+                discardHeld();
+            }
+        }
+    }
+
+    /** The next watch receives these events again, and must report their new directories again. */
+    private void discardHeld() {
+        ready.stream()
+                .filter(event -> event.action() == Action.CREATE && event.node().isDirectory())
+                .forEach(event -> directories.remove(event.node().key()));
+        ready.clear();
+    }
+
+    /** Waits for another response, but only until the next check is due. */
+    private boolean respondsBeforeCheck() throws InterruptedException {
+        long waitNanos = nextCheckNanos - calls.scheduler().nanoTime();
+        return waitNanos > 0 && heldBytes <= MAX_HELD_BYTES && respondsWithin(waitNanos);
+    }
+
+    private boolean respondsWithin(long waitNanos) throws InterruptedException {
+        if (readAhead == null) {
+            FutureTask<Optional<WatchResponse>> task = new FutureTask<>(this::response);
+            calls.scheduler().start("watch-read", task);
+            readAhead = task;
+        }
+        try {
+            return calls.scheduler().awaitDone(Duration.ofNanos(waitNanos), readAhead);
+        } catch (InterruptedException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private Optional<WatchResponse> finish(Future<Optional<WatchResponse>> read)
+            throws EtcdException, InterruptedException {
+        readAhead = null;
+        try {
+            return read.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof EtcdException failure) {
+                throw failure;
+            }
+            close();
+            Attempt attempt = Attempt.of(start.endpoint(), new IOException(e.getCause()));
+            throw new UnavailableException(List.of(attempt), e);
+        } catch (InterruptedException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Asks for a progress notification, from any thread. */
+    void requestProgress() {
+        opened.response()
+                .send(WatchRequest.newBuilder()
+                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                        .build());
+    }
+
+    /** The next message of the member, unchanged; absent when the stream was closed or has ended. */
+    Optional<WatchResponse> response() throws EtcdException, InterruptedException {
+        Endpoint endpoint = start.endpoint();
+        if (opened.response().isClosed()) {
+            return Optional.empty();
+        }
+        try {
+            return opened.response().next();
+        } catch (GrpcException rejection) {
+            close();
+            if (rejection.status() == GrpcException.RESOURCE_EXHAUSTED) {
+                // The events exceed gRPC's 2 GiB. Resuming would make the member build the same
+                // response again.
+                throw GrpcErrors.rejected(
+                        Reason.COMPACTED, rejection.text(), start.value().key(), 0, endpoint);
+            }
+            throw new UnavailableException(List.of(Attempt.of(endpoint, new IOException(rejection.text()))), rejection);
+        } catch (IOException e) {
+            boolean isClosedHere = opened.response().isClosed();
+            close();
+            if (e instanceof InterruptedIOException || Thread.currentThread().isInterrupted()) {
+                throw EndpointRotation.interruption(e);
+            }
+            if (isClosedHere) {
+                return Optional.empty();
+            }
+            throw new UnavailableException(List.of(Attempt.of(endpoint, e)), e);
+        }
+    }
+
+    /**
+     * Closes the stream and fails if the member has cancelled the watch.
+     *
+     * @throws io.e3fx.client.RejectedException with the member's reason
+     */
+    void check(WatchResponse response) throws EtcdException {
+        if (response.getCanceled()) {
+            close();
+            boolean isCompacted = response.getCompactRevision() > 0;
+            throw GrpcErrors.rejected(
+                    isCompacted ? Reason.COMPACTED : Reason.PERMISSION_DENIED,
+                    isCompacted ? "The history was compacted" : response.getCancelReason(),
+                    start.value().key(),
+                    response.getHeader().getRevision(),
+                    start.endpoint());
+        }
+    }
+
+    private void take(WatchResponse response) throws EtcdException {
+        check(response);
+        isPart = response.getFragment();
+        heldBytes += response.getSerializedSize();
+        for (io.e3fx.messages.Event event : response.getEventsList()) {
+            batchRevisions += event.getKv().getModRevision() > revision ? 1 : 0;
+            revision = Math.max(revision, event.getKv().getModRevision());
+            Key path = calls.path(event.getKv().getKey());
+            if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
+                emptied.deleted(path);
+            } else {
+                noteDirectories(path, event.getKv().getModRevision());
+            }
+            boolean isShownAsDirectory = directories.contains(path);
+            if (isShownAsDirectory && Pairs.isDirectory(event.getKv())) {
+                continue;
+            }
+            ready.add(Pairs.event(isShownAsDirectory ? path.own() : path, event));
+        }
+        if (!isPart) {
+            long header = PastChanges.isSynced(response, batchRevisions)
+                    ? response.getHeader().getRevision()
+                    : 0;
+            syncedRevision = Math.max(syncedRevision, Math.max(revision, header));
+            batchRevisions = 0;
+        }
+    }
+
+    private void noteDirectories(Key path, long createRevision) {
+        Key directory = path.parent();
+        if (!directory.isRoot() && !directories.contains(directory)) {
+            noteDirectories(directory, createRevision);
+            directories.add(directory);
+            ready.add(new Event(Action.CREATE, Pairs.directory(directory, createRevision), Optional.empty()));
+        }
+    }
+
+    @Override
+    public OptionalLong receivedRevision() {
+        return hasAllKeys ? OptionalLong.of(Math.max(revision, start.etcdIndex().orElse(0))) : OptionalLong.empty();
+    }
+
+    @Override
+    public void close() {
+        opened.response().close();
+    }
+}

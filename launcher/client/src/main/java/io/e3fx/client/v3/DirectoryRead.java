@@ -1,0 +1,203 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import com.google.protobuf.ByteString;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Reads the children of a directory page by page, at one revision unless that is compacted. Used once, by one thread.
+ *
+ * <p>Whatever the limit, etcd walks its index to the end of the range to compute {@code count}. So large subdirectories
+ * are skipped with one small page each, but many small ones are read through in large pages, and a long run of pages
+ * is read in windows that end before the range does.
+ */
+final class DirectoryRead {
+
+    /** Small, because the page may lie in a subdirectory. */
+    private static final int FIRST_PAGE = 100;
+
+    private static final int MAX_PAGE = 10_000;
+
+    /** Values may be large. */
+    private static final int MAX_PAGE_WITH_VALUES = 200;
+
+    /** Reading a key costs etcd about as much CPU time as counting this many. */
+    private static final int READ_TO_COUNT_COST = 16;
+
+    /** With more pages to go, a window saves more than its extra request costs. */
+    private static final int MANY_PAGES = 4;
+
+    private final V3Calls calls;
+    private final RangeReader reader;
+    private final KeyExpirations leases;
+    private final Listing listing;
+    private final Set<Key> directories;
+
+    /** Keys that a later key may still reveal to be directories as well. */
+    private final Deque<KeyValue> undecided = new ArrayDeque<>();
+
+    /** Keys whose values are yet to be read. */
+    private final List<ByteString> heldBack = new ArrayList<>();
+
+    private ByteString lastDirectory = ByteString.EMPTY;
+    private boolean hasValuesInPages;
+    private long bytes;
+    private int count;
+
+    /**
+     * Creates a reader for one directory.
+     *
+     * @param directories receives the child directories that are found
+     */
+    DirectoryRead(V3Calls calls, Listing listing, Set<Key> directories, long revision) {
+        this.calls = calls;
+        this.reader = new RangeReader(calls, revision);
+        this.leases = new KeyExpirations(calls);
+        this.listing = listing;
+        this.directories = directories;
+        this.hasValuesInPages = listing.wantsValues();
+    }
+
+    /** How many children were found. */
+    int count() {
+        return count;
+    }
+
+    /** Reads those children whose keys are in the range and begin with the prefix. */
+    void read(ByteRange range, ByteString prefix) throws EtcdException, InterruptedException {
+        ByteString next = range.from();
+        ByteRange window = range;
+        int limit = FIRST_PAGE;
+        long unread = 0;
+        while (range.has(next)) {
+            ByteString from = next;
+            RangeResponse page = reader.read(RangeReader.request(window.startingAt(from))
+                    .setKeysOnly(!hasValuesInPages)
+                    .setLimit(hasValuesInPages ? Math.min(limit, MAX_PAGE_WITH_VALUES) : limit));
+            bytes += page.getSerializedSize();
+            listing.received(bytes);
+            boolean endsInSubdirectory = false;
+            for (KeyValue pair : page.getKvsList()) {
+                if (ByteRange.ORDER.compare(pair.getKey(), next) >= 0) {
+                    int end = endOfName(pair.getKey(), prefix.size());
+                    endsInSubdirectory = end >= 0;
+                    next = take(pair, end);
+                }
+            }
+            long skipped = unread - page.getCount();
+            boolean isWorthSkipping =
+                    limit < MAX_PAGE && (unread == 0 || skipped * READ_TO_COUNT_COST >= page.getCount());
+            limit = endsInSubdirectory && isWorthSkipping ? FIRST_PAGE : Math.min(limit * 10, MAX_PAGE);
+            if (endsInSubdirectory && !isWorthSkipping) {
+                // Large pages must not carry the values of subdirectories.
+                hasValuesInPages = false;
+            }
+            unread = page.getCount() - page.getKvsCount();
+            boolean isNarrowed = !window.end().equals(range.end());
+            if (!page.getMore() || !window.has(next)) {
+                if (!isNarrowed) {
+                    break;
+                }
+                next = window.has(next) ? window.end() : next;
+                window = range;
+            } else if (!isNarrowed && limit == MAX_PAGE && unread > (long) MANY_PAGES * page.getKvsCount()) {
+                window = range.around(from, next);
+            }
+        }
+    }
+
+    /** Passes on the remaining keys, after the last range. */
+    void end() throws EtcdException, InterruptedException {
+        found(ByteString.EMPTY);
+        readHeldBack();
+    }
+
+    private void readHeldBack() throws EtcdException, InterruptedException {
+        List<RangeRequest.Builder> requests = heldBack.stream()
+                .map(key -> RangeRequest.newBuilder().setKey(key))
+                .toList();
+        heldBack.clear();
+        for (RangeResponse response : reader.readAll(requests)) {
+            for (KeyValue pair : response.getKvsList()) {
+                emit(pair);
+            }
+        }
+    }
+
+    /** Takes the first key of a child, and returns the first possible key after that child. */
+    private ByteString take(KeyValue pair, int endOfName) throws EtcdException, InterruptedException {
+        ByteString key = pair.getKey();
+        if (endOfName < 0) {
+            found(key);
+            undecided.push(pair);
+            return ByteRange.after(key);
+        }
+        ByteString name = key.substring(0, endOfName);
+        found(name);
+        directory(name);
+        return ByteRange.below(key.substring(0, endOfName + 1)).end();
+    }
+
+    private int endOfName(ByteString key, int from) {
+        for (int i = from; i < key.size(); i++) {
+            if (key.byteAt(i) == calls.separator()) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Emits the undecided keys that, given the next child's name, cannot be directories. */
+    private void found(ByteString next) throws EtcdException, InterruptedException {
+        while (!undecided.isEmpty() && !next.startsWith(undecided.peek().getKey())) {
+            key(undecided.pop());
+        }
+    }
+
+    private void directory(ByteString name) {
+        // A user's permissions may split a subdirectory into several ranges.
+        if (name.equals(lastDirectory)) {
+            return;
+        }
+        lastDirectory = name;
+        if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
+            undecided.pop();
+        }
+        Key path = calls.path(name);
+        directories.add(path);
+        count++;
+        listing.child(Pairs.directory(path, 0));
+    }
+
+    private void key(KeyValue pair) throws EtcdException, InterruptedException {
+        count++;
+        if (hasValuesInPages) {
+            emit(pair);
+        } else if (!listing.wantsValues()) {
+            listing.child(Pairs.withoutValue(calls.path(pair.getKey()), pair));
+        } else {
+            heldBack.add(pair.getKey());
+            if (heldBack.size() >= FIRST_PAGE) {
+                readHeldBack();
+            }
+        }
+    }
+
+    private void emit(KeyValue pair) throws EtcdException, InterruptedException {
+        KeyNode node = leases.withTtl(Pairs.key(calls.path(pair.getKey()), pair));
+        listing.child(node);
+    }
+}

@@ -1,0 +1,119 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Finds the shown directories that deletes have emptied. A directory that had n keys when it was counted is not counted
+ * again until n keys were deleted from it. Confined to one thread.
+ */
+final class EmptyDirectories {
+
+    private final V3Calls calls;
+    private final Set<Key> shown;
+
+    /** Lower bounds: a count may already reflect deletes that the watch has yet to deliver. */
+    private final Map<Key, Long> minKeys = new HashMap<>();
+
+    /** Subdirectories come before their parents. */
+    private final Set<Key> candidates = new TreeSet<>(Comparator.reverseOrder());
+
+    EmptyDirectories(V3Calls calls, Set<Key> shown) {
+        this.calls = calls;
+        this.shown = shown;
+    }
+
+    /** Records the delete of a key. Sends no request. */
+    void deleted(Key path) {
+        for (Key directory = path.parent(); !directory.isRoot(); directory = directory.parent()) {
+            long left = minKeys.getOrDefault(directory, 0L) - 1;
+            if (left > 0) {
+                minKeys.put(directory, left);
+            } else if (shown.contains(directory)) {
+                minKeys.remove(directory);
+                candidates.add(directory);
+            }
+        }
+    }
+
+    /** Whether a directory may have become empty since the last {@link #remove}. */
+    boolean hasCandidates() {
+        return !candidates.isEmpty();
+    }
+
+    /**
+     * Counts the keys of the candidates, and removes the empty ones from the shown directories.
+     *
+     * @return a delete for each of them, followed by the key of the same name if there is one
+     */
+    List<Event> remove(long revision) throws EtcdException, InterruptedException {
+        RangeReader reader = new RangeReader(calls, 0);
+        Map<Key, List<RangeResponse>> counts = read(
+                reader, List.copyOf(candidates), directory -> ByteRange.below(Pairs.bytes(directory.prefix())), true);
+        List<Key> empty = new ArrayList<>();
+        for (Key directory : candidates) {
+            long keys = counts.getOrDefault(directory, List.of()).stream()
+                    .mapToLong(RangeResponse::getCount)
+                    .sum();
+            if (keys > 0) {
+                minKeys.put(directory, keys);
+            } else {
+                empty.add(directory);
+            }
+        }
+        Map<Key, List<RangeResponse>> sameName =
+                read(reader, empty, directory -> ByteRange.only(Pairs.bytes(directory.bytes())), false);
+        List<Event> events = new ArrayList<>();
+        for (Key directory : empty) {
+            shown.remove(directory);
+            events.add(new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
+            sameName.getOrDefault(directory, List.of()).stream()
+                    .flatMap(response -> response.getKvsList().stream())
+                    .forEach(pair -> events.add(uncovered(directory, pair, revision)));
+        }
+        candidates.clear();
+        return events;
+    }
+
+    private static Event uncovered(Key path, KeyValue pair, long revision) {
+        KeyValue now = pair.toBuilder().setModRevision(revision).build();
+        return new Event(Action.SET, Pairs.key(path, now), Optional.empty());
+    }
+
+    /** Reads the permitted parts of one range per directory. */
+    private Map<Key, List<RangeResponse>> read(
+            RangeReader reader, List<Key> directories, Function<Key, ByteRange> range, boolean isCountOnly)
+            throws EtcdException, InterruptedException {
+        List<Key> owners = new ArrayList<>();
+        List<RangeRequest.Builder> requests = new ArrayList<>();
+        for (Key directory : directories) {
+            for (ByteRange part : calls.readableOf(range.apply(directory))) {
+                owners.add(directory);
+                requests.add(RangeReader.request(part).setCountOnly(isCountOnly));
+            }
+        }
+        List<RangeResponse> responses = reader.readAll(requests);
+        Map<Key, List<RangeResponse>> byDirectory = new HashMap<>();
+        for (int i = 0; i < owners.size(); i++) {
+            byDirectory.computeIfAbsent(owners.get(i), _ -> new ArrayList<>()).add(responses.get(i));
+        }
+        return byDirectory;
+    }
+}

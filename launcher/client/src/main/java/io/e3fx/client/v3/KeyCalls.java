@@ -1,0 +1,79 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import com.google.protobuf.Message;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.messages.MessageJson;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Builds the JSON gateway equivalents of the key requests that {@link V3Client} sends over gRPC. Stateless. */
+public final class KeyCalls {
+
+    private KeyCalls() {}
+
+    /** Reads a key. */
+    public static RawRequest read(Key path) {
+        return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(path.bytes())));
+    }
+
+    /** Reads all keys below a directory. */
+    public static RawRequest readBelow(Key directory) {
+        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+        return request("kv/range", RangeRequest.newBuilder().setKey(below.key()).setRangeEnd(below.rangeEnd()));
+    }
+
+    /** Watches all keys below a directory, starting now. */
+    public static RawRequest watchBelow(Key directory) {
+        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+        return request(
+                "watch",
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(below.key())
+                                .setRangeEnd(below.rangeEnd())));
+    }
+
+    /**
+     * Builds the request for a write. A TTL requires granting a lease first, so the request holds the negated seconds
+     * as a placeholder, which is not the ID of any lease.
+     *
+     * @return absent if the write needs several requests or has no v3 equivalent
+     */
+    public static Optional<RawRequest> of(Write write) {
+        if (!TxnPart.isPossible(write)) {
+            return Optional.empty();
+        }
+        long seconds = MutationLeases.grantedSeconds(write);
+        TxnPart part = TxnPart.of(write, seconds > 0 ? -seconds : MutationLeases.named(write), true);
+        // An unguarded delete needs no compare, because its response shows whether the key existed.
+        boolean isPlain = part.operations().size() == 1
+                && (part.compares().isEmpty() || (write instanceof Write.Delete && !write.isGuarded()));
+        return Optional.of(
+                isPlain
+                        ? plain(part.operations().getFirst())
+                        : request("kv/txn", TxnPart.request(List.of(part), false).toBuilder()));
+    }
+
+    private static RawRequest plain(RequestOp change) {
+        return change.hasRequestPut()
+                ? request("kv/put", change.getRequestPut().toBuilder())
+                : request("kv/deleterange", change.getRequestDeleteRange().toBuilder());
+    }
+
+    private static RawRequest request(String method, Message.Builder message) {
+        return new RawRequest(
+                "POST",
+                "/v3/" + method,
+                new TreeMap<>(),
+                Optional.of(new RawRequest.Body.Json(MessageJson.text(message.build()))));
+    }
+}

@@ -1,0 +1,91 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.RejectedException;
+import io.e3fx.messages.LeaseGrantRequest;
+import io.e3fx.messages.LeaseTimeToLiveRequest;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** Looks up when keys expire by reading their leases, and caches each lease's TTL. Confined to one thread. */
+final class KeyExpirations {
+
+    private static final int MAX_KNOWN = 10_000;
+
+    private final V3Calls calls;
+    private final SequencedMap<Long, Optional<Duration>> known = new LinkedHashMap<>();
+
+    KeyExpirations(V3Calls calls) {
+        this.calls = calls;
+    }
+
+    /** Returns the remaining TTL of a lease; absent without a lease, without permission, or at a pinned revision. */
+    Optional<Duration> left(long lease) throws EtcdException, InterruptedException {
+        if (lease == 0 || calls.pinnedRevision() > 0) {
+            return Optional.empty();
+        }
+        Optional<Duration> left = known.get(lease);
+        if (left == null) {
+            left = fetch(lease);
+            known.put(lease, left);
+            if (known.size() > MAX_KNOWN) {
+                known.pollFirstEntry();
+            }
+        }
+        return left;
+    }
+
+    /** The key with the remaining TTL of its lease. */
+    KeyNode withTtl(KeyNode node) throws EtcdException, InterruptedException {
+        return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
+    }
+
+    KeyNode withTtl(KeyNode node, Optional<Duration> ttl) {
+        return new KeyNode(
+                node.key(),
+                node.value(),
+                node.isDirectory(),
+                ttl.map(calls.scheduler().instant()::plus),
+                ttl,
+                node.nodes(),
+                node.modRevision(),
+                node.createRevision(),
+                node.lease(),
+                node.version());
+    }
+
+    private Optional<Duration> fetch(long lease) throws EtcdException, InterruptedException {
+        try {
+            return Optional.of(Duration.ofSeconds(Math.max(1, ttlSeconds(calls, lease))));
+        } catch (RejectedException _) {
+            // A user may see keys and not their leases.
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a lease exists, even if it is in its last second. */
+    static boolean exists(V3Calls calls, long lease) throws EtcdException, InterruptedException {
+        return ttlSeconds(calls, lease) >= 0;
+    }
+
+    /** etcd reports 0 in the last second, and less once the lease has expired. */
+    private static long ttlSeconds(V3Calls calls, long lease) throws EtcdException, InterruptedException {
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+        return calls.call(V3Method.TIME_TO_LIVE, request).value().getTTL();
+    }
+
+    /** Grants a lease with a TTL of at least the given seconds, and returns its ID. */
+    static long grant(V3Calls calls, long seconds) throws EtcdException, InterruptedException {
+        return calls.call(
+                        V3Method.GRANT,
+                        LeaseGrantRequest.newBuilder().setTTL(seconds).build())
+                .value()
+                .getID();
+    }
+}

@@ -1,0 +1,140 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.Write;
+import io.e3fx.messages.LeaseRevokeRequest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The leases of one mutation: those that it grants, and those that no longer exist. Confined to one thread. */
+final class MutationLeases {
+
+    /** Above this number, leases are checked with one listing instead of individually. */
+    private static final int MAX_SINGLE_CHECKS = 8;
+
+    private final V3Calls calls;
+    private final Retries retries;
+    private final List<Write> writes;
+
+    /**
+     * Granted lease IDs, keyed by the write that needs one, or by the {@link Ttl.Shared#sourceLease} of several writes.
+     */
+    private final Map<Object, Long> granted = new HashMap<>();
+
+    private final Set<Long> unused = new HashSet<>();
+    private final Map<Long, RejectedException> gone = new HashMap<>();
+
+    MutationLeases(V3Calls calls, Retries retries, List<Write> writes) {
+        this.calls = calls;
+        this.retries = retries;
+        this.writes = writes;
+    }
+
+    /** The TTL of the lease that a write grants; 0 if it grants none. */
+    static long grantedSeconds(Write write) {
+        return write.ttl() instanceof Ttl.Unchanged
+                ? 0
+                : write.ttl().time().map(time -> Math.max(1, time.seconds())).orElse(0L);
+    }
+
+    /** The existing lease that a write names; 0 if it names none. */
+    static long named(Write write) {
+        return switch (write.ttl()) {
+            case Ttl.OnLease(long lease) -> lease;
+            case Ttl.FormerLease(long lease) -> lease;
+            case Ttl.NoExpiry _, Ttl.Unchanged _, Ttl.Seconds _, Ttl.Shared _ -> 0;
+        };
+    }
+
+    /** The lease of a put, granted now if it needs a new one; 0: none. */
+    long of(Write write) throws EtcdException, InterruptedException {
+        long seconds = grantedSeconds(write);
+        if (seconds == 0) {
+            return write.ttl() instanceof Ttl.FormerLease(long lease) && gone.containsKey(lease) ? 0 : named(write);
+        }
+        Long lease = granted.get(owner(write));
+        if (lease == null) {
+            // A lease whose grant was not acknowledged has no keys, and expires.
+            lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
+            granted.put(owner(write), lease);
+            unused.add(lease);
+        }
+        return lease;
+    }
+
+    /** Whether {@link #of} would grant a separate lease for this write. */
+    boolean needsOwnGrant(Write write) {
+        return write.ttl() instanceof Ttl.Seconds && !granted.containsKey(write);
+    }
+
+    /** Notes that these writes may have been applied: revoking their leases could delete keys. */
+    void keep(List<TxnPart> parts) {
+        parts.forEach(part -> unused.remove(granted.getOrDefault(owner(part.write()), 0L)));
+    }
+
+    /** Revokes the granted leases that certainly have no keys. */
+    void revokeUnused() throws InterruptedException {
+        try {
+            for (long lease : unused) {
+                var _ = calls.call(
+                        V3Method.REVOKE,
+                        LeaseRevokeRequest.newBuilder().setID(lease).build());
+            }
+        } catch (EtcdException _) {
+            // The remaining leases will expire anyway.
+        }
+    }
+
+    /** The error of a write that needs a lease which is known to be gone. */
+    Optional<RejectedException> failure(Write write) {
+        return write.ttl() instanceof Ttl.OnLease(long lease) ? Optional.ofNullable(gone.get(lease)) : Optional.empty();
+    }
+
+    /** Determines which leases caused a "lease not found" error, and returns whether any were identified. */
+    boolean findGone(List<Write> rejected, RejectedException error) throws EtcdException, InterruptedException {
+        Set<Long> suspects = candidates(rejected);
+        Set<Long> missing = new HashSet<>();
+        try {
+            if (suspects.size() == 1 && rejected.stream().allMatch(write -> grantedSeconds(write) == 0)) {
+                missing.addAll(suspects);
+            } else if (suspects.size() > MAX_SINGLE_CHECKS) {
+                Set<Long> alive = Set.copyOf(retries.repeat(new V3LeaseAccess(calls)::ids));
+                candidates(writes).stream()
+                        .filter(lease -> !alive.contains(lease))
+                        .forEach(missing::add);
+            } else {
+                for (long lease : suspects) {
+                    if (!retries.repeat(() -> KeyExpirations.exists(calls, lease))) {
+                        missing.add(lease);
+                    }
+                }
+            }
+        } catch (RejectedException | UnexpectedReplyException _) {
+            // This user or server does not list leases. The caller splits the transaction.
+        }
+        missing.forEach(lease -> gone.put(lease, error));
+        return !missing.isEmpty();
+    }
+
+    private Set<Long> candidates(List<Write> among) {
+        return among.stream()
+                .map(MutationLeases::named)
+                .filter(lease -> lease != 0 && !gone.containsKey(lease))
+                .collect(Collectors.toSet());
+    }
+
+    private static Object owner(Write write) {
+        return write.ttl() instanceof Ttl.Shared shared ? shared.sourceLease() : write;
+    }
+}

@@ -1,0 +1,337 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Mutation.Step;
+import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Applies a mutation in as few transactions as the server accepts, and never splits a group. The API does not report its
+ * limits, so the first attempt is the whole mutation, the next is within etcd's defaults, and each further one is half as
+ * large. Used once, by one thread.
+ */
+final class MutationRun {
+
+    /** The default of {@code --max-txn-ops}. */
+    static final int DEFAULT_MAX_TXN_OPS = 128;
+
+    /** The default of {@code --max-request-bytes}. */
+    private static final long DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
+
+    /** A larger mutation is not worth trying as one transaction; etcd warns of a limit above 10 MiB. */
+    private static final int MAX_TRIED_OPS = 20_000;
+
+    private static final long MAX_TRIED_BYTES = 10 << 20;
+
+    /** An upper bound on the protobuf overhead of a compare, a put and a range. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    private final V3Calls calls;
+    private final Mutation mutation;
+    private final Retries retries;
+    private final BooleanSupplier isStopped;
+    private final Mutation.Listener listener;
+    private final MutationLeases leases;
+
+    /** The indexes of the groups that have no outcome yet, in order. */
+    private final Deque<Integer> pending = new ArrayDeque<>();
+
+    private final BitSet reportedGroups = new BitSet();
+
+    private long maxOps = MAX_TRIED_OPS;
+    private long maxBytes = MAX_TRIED_BYTES;
+
+    /** Lowered to find the group that is the cause of an error, and raised again after it. */
+    private long maxGroups = Integer.MAX_VALUE;
+
+    /** A revision from before the next transaction; 0 until one was read. */
+    private long seenRevision;
+
+    private boolean isAborted;
+
+    MutationRun(
+            V3Calls calls, Mutation mutation, Retries retries, BooleanSupplier isStopped, Mutation.Listener listener) {
+        this.calls = calls;
+        this.mutation = mutation;
+        this.retries = retries;
+        this.isStopped = isStopped;
+        this.listener = listener;
+        List<Write> writes = mutation.groups().stream()
+                .flatMap(group -> group.writes().stream())
+                .toList();
+        this.leases = new MutationLeases(calls, retries, writes);
+        if (ops(writes) > maxOps || bytes(writes) > maxBytes) {
+            useDefaultLimits();
+        }
+    }
+
+    /** Whether a request was rejected for {@code --max-txn-ops} or {@code --max-request-bytes}. */
+    static boolean exceedsLimits(RejectedException rejected) {
+        String message = rejected.error().message();
+        return hasTooManyOps(rejected)
+                || message.contains("request is too large")
+                || message.contains("larger than max");
+    }
+
+    /** After an interrupt, reports all remaining groups as unknown. */
+    void run() {
+        for (int index = 0; index < mutation.groups().size(); index++) {
+            if (writes(index).stream().allMatch(TxnPart::isPossible)) {
+                pending.add(index);
+            } else {
+                String message = "a v3 transaction does not support this write of "
+                        + writes(index).getFirst().key();
+                report(List.of(failed(
+                        index,
+                        GrpcErrors.rejectedWithMessage(message, calls.rotation().endpoints().getFirst()))));
+            }
+        }
+        try {
+            while (!pending.isEmpty() && !isAborted && !isStopped.getAsBoolean()) {
+                List<Integer> batch = nextBatch();
+                if (!batch.isEmpty()) {
+                    apply(batch);
+                }
+            }
+            leases.revokeUnused();
+        } catch (InterruptedException _) {
+            WriteOutcome unknown = WriteOutcome.interrupted();
+            report(IntStream.range(0, mutation.groups().size())
+                    .filter(index -> !reportedGroups.get(index))
+                    .mapToObj(index -> new Step(index, writes(index).getFirst(), unknown))
+                    .toList());
+        }
+    }
+
+    /** Takes groups up to the limits. A transaction must not write a key twice. */
+    private List<Integer> nextBatch() {
+        List<Integer> batch = new ArrayList<>();
+        List<Step> failed = new ArrayList<>();
+        Set<Bytes> keys = new HashSet<>();
+        long ops = 0;
+        long bytes = 0;
+        long grants = 0;
+        while (!pending.isEmpty() && batch.size() < maxGroups) {
+            List<Write> writes = writes(pending.getFirst());
+            Optional<RejectedException> leaseGone = writes.stream()
+                    .flatMap(write -> leases.failure(write).stream())
+                    .findFirst();
+            if (leaseGone.isPresent()) {
+                failed.add(failed(pending.removeFirst(), leaseGone.get()));
+                continue;
+            }
+            ops += ops(writes);
+            bytes += bytes(writes);
+            // A lease's TTL runs from its grant, so limit the grants that precede one transaction.
+            grants += writes.stream().filter(leases::needsOwnGrant).count();
+            boolean fits = ops <= maxOps
+                    && bytes <= maxBytes
+                    && grants <= DEFAULT_MAX_TXN_OPS
+                    && writes.stream().allMatch(write -> keys.add(write.key().bytes()));
+            if (!fits && !batch.isEmpty()) {
+                break;
+            }
+            batch.add(pending.removeFirst());
+        }
+        report(failed);
+        return batch;
+    }
+
+    private void apply(List<Integer> batch) throws InterruptedException {
+        List<Write> writes =
+                batch.stream().flatMap(index -> writes(index).stream()).toList();
+        try {
+            try {
+                List<TxnPart> parts = new ArrayList<>();
+                for (Write write : writes) {
+                    parts.add(TxnPart.of(write, leases.of(write), withOwnKey(write)));
+                }
+                evaluate(batch, parts, commit(parts));
+            } catch (RejectedException rejected) {
+                rejected(batch, writes, rejected);
+            }
+        } catch (OutcomeUnknownException unknown) {
+            report(batch.stream().map(index -> failed(index, unknown)).toList());
+        } catch (EtcdException unavailable) {
+            isAborted = true;
+            report(List.of(failed(batch.getFirst(), unavailable)));
+        }
+    }
+
+    private Transaction.Result commit(List<TxnPart> parts) throws EtcdException, InterruptedException {
+        Transaction transaction = new Transaction(calls, parts);
+        if (seenRevision == 0) {
+            seenRevision = retries.read(calls::currentRevision);
+        }
+        Retries.Call<Transaction.Result> send = () -> {
+            try {
+                return transaction.send();
+            } catch (OutcomeUnknownException unknown) {
+                leases.keep(parts);
+                throw unknown;
+            } catch (RejectedException rejected) {
+                if (rejected.is(Reason.NO_SPACE)) {
+                    leases.keep(parts);
+                }
+                throw rejected;
+            }
+        };
+        Transaction.Result result = retries.write(
+                send,
+                transaction::hasChanged,
+                () -> transaction.find(seenRevision),
+                parts.stream().allMatch(part -> part.write().isGuarded()));
+        seenRevision = result.revision();
+        return result;
+    }
+
+    /** Reports the outcomes of a transaction. Groups that failed only because of another one are pending again. */
+    private void evaluate(List<Integer> batch, List<TxnPart> parts, Transaction.Result result) {
+        List<Step> outcomes = new ArrayList<>();
+        List<Integer> again = new ArrayList<>();
+        int next = 0;
+        for (int index : batch) {
+            int reported = outcomes.size();
+            for (int i = 0; i < writes(index).size(); i++, next++) {
+                TxnPart part = parts.get(next);
+                outcome(part, result.found().get(next), result)
+                        .ifPresent(outcome -> outcomes.add(new Step(index, part.write(), outcome)));
+            }
+            if (outcomes.size() == reported) {
+                again.add(index);
+            }
+        }
+        if (result.isApplied()) {
+            leases.keep(parts);
+            maxGroups = Math.min(2 * maxGroups, Integer.MAX_VALUE);
+        }
+        if (!outcomes.isEmpty()) {
+            putBack(again);
+            report(outcomes);
+        } else if (batch.size() > 1) {
+            // The guard of a directory has failed, and the response does not tell which.
+            split(batch);
+        } else {
+            Write write = parts.getFirst().write();
+            KeyNode directory = Pairs.directory(write.key(), 0);
+            report(List.of(
+                    new Step(batch.getFirst(), write, new WriteOutcome.Conflict(write.key(), Optional.of(directory)))));
+        }
+    }
+
+    private static Optional<WriteOutcome> outcome(TxnPart part, Optional<KeyValue> found, Transaction.Result result) {
+        Write write = part.write();
+        if (!result.isApplied()) {
+            return part.comparesKey() && !part.holds(found)
+                    ? Optional.of(
+                            new WriteOutcome.Conflict(write.key(), found.map(pair -> Pairs.key(write.key(), pair))))
+                    : Optional.empty();
+        }
+        return Optional.of(
+                part.isTree() && found.isEmpty()
+                        ? new WriteOutcome.Conflict(write.key(), Optional.empty())
+                        : new WriteOutcome.Applied(part.event(found, result.revision())));
+    }
+
+    private void rejected(List<Integer> batch, List<Write> writes, RejectedException rejected)
+            throws EtcdException, InterruptedException {
+        if (rejected.is(Reason.LEASE_NOT_FOUND) && leases.findGone(writes, rejected)) {
+            putBack(batch);
+        } else if (batch.size() == 1 || rejected.is(Reason.NO_SPACE)) {
+            report(batch.stream().map(index -> failed(index, rejected)).toList());
+        } else if (exceedsLimits(rejected)) {
+            if (ops(writes) > DEFAULT_MAX_TXN_OPS || bytes(writes) > DEFAULT_MAX_REQUEST_BYTES) {
+                useDefaultLimits();
+            } else if (hasTooManyOps(rejected)) {
+                maxOps = ops(writes) / 2;
+            } else {
+                maxBytes = bytes(writes) / 2;
+            }
+            putBack(batch);
+        } else {
+            split(batch);
+        }
+    }
+
+    private void useDefaultLimits() {
+        maxOps = Math.min(maxOps, DEFAULT_MAX_TXN_OPS);
+        maxBytes = Math.min(maxBytes, DEFAULT_MAX_REQUEST_BYTES);
+    }
+
+    private void split(List<Integer> batch) {
+        maxGroups = batch.size() / 2;
+        putBack(batch);
+    }
+
+    private void putBack(List<Integer> groups) {
+        groups.reversed().forEach(pending::addFirst);
+    }
+
+    private void report(List<Step> outcomes) {
+        if (!outcomes.isEmpty()) {
+            outcomes.forEach(step -> reportedGroups.set(step.groupIndex()));
+            listener.completed(outcomes);
+        }
+    }
+
+    private Step failed(int index, EtcdException failure) {
+        return new Step(index, writes(index).getFirst(), WriteOutcome.of(failure));
+    }
+
+    private List<Write> writes(int index) {
+        return mutation.groups().get(index).writes();
+    }
+
+    /** A permission on the prefix "/a/" does not cover the key "/a", so that key is named only if it exists. */
+    private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
+        if (!(write instanceof Write.DeletePrefix) || write.key().isRoot()) {
+            return false;
+        }
+        ByteRange own = ByteRange.only(Pairs.bytes(write.key().bytes()));
+        RangeRequest count =
+                RangeRequest.newBuilder().setKey(own.key()).setCountOnly(true).build();
+        return retries.read(() -> !calls.readableOf(own).isEmpty()
+                && calls.call(V3Method.RANGE, count).value().getCount() > 0);
+    }
+
+    private static boolean hasTooManyOps(RejectedException rejected) {
+        return rejected.error().message().contains("too many operations");
+    }
+
+    private static long ops(List<Write> writes) {
+        return writes.size()
+                + writes.stream().filter(Write.DeletePrefix.class::isInstance).count();
+    }
+
+    /** Each key appears three times: in the compare, in the write and in the read of the failure branch. */
+    private static long bytes(List<Write> writes) {
+        return writes.stream()
+                .mapToLong(
+                        write -> 3L * write.key().bytes().size() + write.value().size() + OVERHEAD_BYTES)
+                .sum();
+    }
+}

@@ -1,0 +1,122 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import com.google.protobuf.ByteString;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Chooses the bounds and the limit of each page of a {@link RangeScan} from the page before. Confined to one thread. */
+final class PageCursor {
+    /** Pages grow gradually, because etcd builds each in memory and the next values may be far larger than the last ones. */
+    enum Paging {
+        /** Few requests. The first page is small, so that its keys arrive quickly. */
+        LARGE(100, 5_000, 8),
+        /** More requests, each of them cheap for the member. */
+        SMALL(16, 1_000, 4),
+        /** For a caller that gives up if the first page counts too many keys, so that no window is needed. */
+        BOUNDED(16, 5_000, 5_000);
+
+        private final int firstKeys;
+        private final int maxKeys;
+        private final int maxGrowth;
+
+        Paging(int firstKeys, int maxKeys, int maxGrowth) {
+            this.firstKeys = firstKeys;
+            this.maxKeys = maxKeys;
+            this.maxGrowth = maxGrowth;
+        }
+    }
+
+    /** The target page size. A page always holds at least one key, however large its value. */
+    private static final int PAGE_BYTES = 1 << 20;
+
+    /** With more pages to go, a window saves more than its extra request costs; see {@link DirectoryRead}. */
+    private static final int MANY_PAGES = 4;
+
+    private final Deque<ByteRange> ranges;
+    private final Paging paging;
+    private long limit;
+    private long knownKeys;
+
+    /** Empty at the start of a range. */
+    private ByteString next = ByteString.EMPTY;
+
+    /** etcd walks its index to the end of a range whatever the limit, so a request ends with the keys of this prefix. */
+    private ByteString window = ByteString.EMPTY;
+
+    private int wideningBytes = 1;
+
+    PageCursor(List<ByteRange> ranges, Paging paging) {
+        this.ranges = new ArrayDeque<>(ranges);
+        this.ranges.removeIf(range -> !range.has(range.from()));
+        this.paging = paging;
+        this.limit = paging.firstKeys;
+    }
+
+    boolean hasNext() {
+        return !ranges.isEmpty();
+    }
+
+    /** The total number of keys in the ranges that have been started. */
+    long knownKeys() {
+        return knownKeys;
+    }
+
+    RangeRequest.Builder request() {
+        return RangeReader.request(requested()).setLimit(limit);
+    }
+
+    /** Moves past the response to {@link #request}. */
+    void advance(RangeResponse page) {
+        ByteRange requested = requested();
+        boolean isSmall = paging == Paging.SMALL;
+        knownKeys += next.isEmpty() ? page.getCount() : 0;
+        long count = page.getKvsCount();
+        if (count > 0 && (isSmall || page.getMore())) {
+            long maxKeys = page.getMore() ? Math.min(count * paging.maxGrowth, paging.maxKeys) : limit;
+            limit = Math.clamp(count * PAGE_BYTES / page.getSerializedSize(), 1, maxKeys);
+            wideningBytes = 1;
+        }
+        if (page.getMore()) {
+            next = ByteRange.after(page.getKvsList().getLast().getKey());
+            if (page.getCount() > MANY_PAGES * limit && mayNarrow(count)) {
+                window = commonPrefix(requested.from(), next);
+            }
+        } else if (requested.end().equals(ranges.getFirst().end())) {
+            ranges.removeFirst();
+            next = ByteString.EMPTY;
+            window = ByteString.EMPTY;
+            limit = isSmall ? limit : paging.firstKeys;
+        } else {
+            next = requested.end();
+            int keptBytes = isSmall ? Math.max(0, window.size() - wideningBytes) : 0;
+            window = commonPrefix(window.substring(0, keptBytes), next);
+            wideningBytes *= 2;
+        }
+    }
+
+    private ByteRange requested() {
+        return ranges.getFirst().and(ByteRange.below(window).startingAt(next)).orElseThrow();
+    }
+
+    /** Large pages get a window only once they have stopped growing, and never one inside another. */
+    private boolean mayNarrow(long lastPageKeys) {
+        ByteRange range = ranges.getFirst();
+        return switch (paging) {
+            case LARGE ->
+                limit <= lastPageKeys * 2 && range.and(ByteRange.below(window)).equals(Optional.of(range));
+            case SMALL -> true;
+            case BOUNDED -> false;
+        };
+    }
+
+    private static ByteString commonPrefix(ByteString first, ByteString second) {
+        int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
+        return mismatch < 0 ? first : first.substring(0, mismatch);
+    }
+}

@@ -1,0 +1,302 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import com.google.protobuf.ByteString;
+import io.e3fx.client.Attempt;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.WatchResponse;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One read of past changes from one member, with a watch that starts at an earlier revision. Confined to one thread.
+ *
+ * <p>A watch is known to have caught up when it delivers the range's last change, a batch of events that is not full, or a
+ * progress notification that can be trusted. Without one, etcd sends nothing for a range without changes.
+ * Such a read ends after a timeout and is reported as unconfirmed.
+ */
+final class PastChanges {
+
+    /** Opens watches. */
+    interface Opening {
+        /** Opens a watch for all changes of the range from this revision on. */
+        ChangeStream open(ByteRange range, long since) throws EtcdException, InterruptedException;
+    }
+
+    /** etcd syncs watchers every 100 ms; busy members take longer. */
+    private static final Duration SILENCE = Duration.ofSeconds(2);
+
+    /** etcd drops a progress request that arrives before the watch is synced, so it is repeated. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
+
+    /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
+    private static final int BATCH_REVISIONS = 1000;
+
+    /** etcd's default {@code --max-txn-ops}. */
+    private static final int MAX_TXN_OPS = 128;
+
+    /** The revision of an empty store; no change has it. */
+    private static final long EMPTY_REVISION = 1;
+
+    private static final long PROGRESS_WATCH_ID = -1;
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
+
+    /** Before this version a progress notification could overtake the events of an unsynced watcher. */
+    private static final int[] ORDERED_PROGRESS_VERSION = {3, 5, 13};
+
+    private final V3Calls calls;
+    private final Opening opening;
+    private final long newest;
+    private final long maxRevisions;
+    private final Consumer<? super Event> sink;
+    private long compacted;
+
+    /** All changes of the current range up to this revision were delivered or are not wanted. */
+    private long seen;
+
+    /**
+     * Prepares to read the {@code maxRevisions} that end with {@code newest}.
+     *
+     * @param calls to a member that has applied {@code newest}
+     */
+    PastChanges(V3Calls calls, Opening opening, long newest, long maxRevisions, Consumer<? super Event> sink) {
+        this.calls = calls;
+        this.opening = opening;
+        this.newest = newest;
+        this.maxRevisions = maxRevisions;
+        this.sink = sink;
+    }
+
+    /** Delivers the changes that the user may read. */
+    Coverage read(Watch place) throws EtcdException, InterruptedException {
+        ByteString name = Pairs.bytes(place.key().bytes());
+        ByteRange below = ByteRange.below(Pairs.bytes(place.key().prefix()));
+        List<ByteRange> ranges = place.scope() == Watch.Scope.KEY ? List.of(ByteRange.only(name)) : ranges(name, below);
+        boolean isConfirmed = true;
+        for (ByteRange range : ranges) {
+            isConfirmed &= read(range, key -> key.equals(name) || below.has(key));
+        }
+        long before = before();
+        return new Coverage(before == EMPTY_REVISION ? 1 : before + 1, newest, compacted > 0, isConfirmed);
+    }
+
+    /** The revision before the first one to read. */
+    private long before() {
+        return Math.max(Math.max(compacted, EMPTY_REVISION), newest - maxRevisions);
+    }
+
+    /** One watch covers {@code /app} and {@code /app/}, unless keys such as {@code /app-old/a} lie between them. */
+    private List<ByteRange> ranges(ByteString name, ByteRange below) throws EtcdException, InterruptedException {
+        if (!name.isEmpty()) {
+            for (ByteRange between : calls.readableOf(new ByteRange(ByteRange.after(name), below.from()))) {
+                if (count(between, newest) > 0) {
+                    List<ByteRange> ranges = new ArrayList<>(calls.readableOf(ByteRange.only(name)));
+                    ranges.addAll(calls.readableOf(below));
+                    return ranges;
+                }
+            }
+        }
+        return calls.readableOf(new ByteRange(name, below.end()));
+    }
+
+    /** Returns whether the range is known to have been read completely. */
+    private boolean read(ByteRange range, Predicate<ByteString> isWanted) throws EtcdException, InterruptedException {
+        seen = before();
+        OptionalLong last = lastChange(range);
+        boolean requestsProgress = last.isEmpty() && hasOrderedProgress(calls);
+        while (seen < last.orElse(newest)) {
+            // Starting one revision early detects a compaction at the first revision, which drops deletions and
+            // previous values. After a full batch it also guarantees a response.
+            long start = seen;
+            try (ChangeStream stream = opening.open(range, start)) {
+                follow(stream, range, last, requestsProgress, isWanted);
+            }
+            if (seen == start) {
+                return false;
+            }
+            if (seen == compacted && last.isEmpty()) {
+                last = lastChange(range);
+            }
+        }
+        return true;
+    }
+
+    /** Advances {@link #seen} until the watch has caught up, is compacted or times out. */
+    private void follow(
+            ChangeStream stream,
+            ByteRange range,
+            OptionalLong last,
+            boolean requestsProgress,
+            Predicate<ByteString> isWanted)
+            throws EtcdException, InterruptedException {
+        while (seen < last.orElse(newest)) {
+            Optional<Thread> timeout =
+                    last.isEmpty() ? Optional.of(timeout(stream, range, seen, requestsProgress)) : Optional.empty();
+            Optional<WatchResponse> response;
+            try {
+                response = stream.response();
+            } finally {
+                timeout.ifPresent(Thread::interrupt);
+            }
+            if (response.isEmpty() && timeout.isPresent()) {
+                return;
+            }
+            WatchResponse first = response.orElseThrow(() -> endedEarly(stream));
+            if (first.getCompactRevision() > 0) {
+                compacted = first.getCompactRevision();
+                seen = Math.max(seen, compacted);
+                return;
+            }
+            seen = Math.max(seen, deliver(stream, first, isWanted));
+        }
+    }
+
+    /** Delivers all fragments of one response, and returns the revision up to which it is complete. */
+    private long deliver(ChangeStream stream, WatchResponse first, Predicate<ByteString> isWanted)
+            throws EtcdException, InterruptedException {
+        long revision = 0;
+        int revisions = 0;
+        WatchResponse fragment = first;
+        while (true) {
+            stream.check(fragment);
+            for (io.e3fx.messages.Event event : fragment.getEventsList()) {
+                KeyValue pair = event.getKv();
+                revisions += pair.getModRevision() > revision ? 1 : 0;
+                revision = pair.getModRevision();
+                if (revision > seen && isWanted.test(pair.getKey())) {
+                    sink.accept(Pairs.event(calls.path(pair.getKey()), event));
+                }
+            }
+            if (!fragment.getFragment()) {
+                break;
+            }
+            fragment = stream.response().orElseThrow(() -> endedEarly(stream));
+        }
+        return isSynced(first, revisions) ? Math.max(revision, first.getHeader().getRevision()) : revision;
+    }
+
+    /** Whether a response with the given number of revisions includes all events up to its header's revision. */
+    static boolean isSynced(WatchResponse response, int revisions) {
+        return revisions == 0 ? response.getWatchId() == PROGRESS_WATCH_ID : revisions < BATCH_REVISIONS;
+    }
+
+    private static UnavailableException endedEarly(ChangeStream stream) {
+        IOException end = new EOFException("the history ended early");
+        return new UnavailableException(List.of(Attempt.of(stream.start().endpoint(), end)), end);
+    }
+
+    /** The revision of the range's last change, if that is cheap to find; at most {@link #seen} if there was none since. */
+    private OptionalLong lastChange(ByteRange range) throws EtcdException, InterruptedException {
+        if (seen >= newest || range.equals(ByteRange.ALL)) {
+            return OptionalLong.of(newest);
+        }
+        if (!range.equals(ByteRange.only(range.from()))) {
+            return OptionalLong.empty();
+        }
+        RangeRequest.Builder key = request(range, newest).setKeysOnly(true);
+        List<KeyValue> now = calls.call(V3Method.RANGE, key.build()).value().getKvsList();
+        if (!now.isEmpty()) {
+            return OptionalLong.of(now.getFirst().getModRevision());
+        }
+        return newest - seen > KeyHistory.DEFAULT_REVISIONS ? OptionalLong.empty() : lastDeletion(range);
+    }
+
+    /** Looks up a missing key at each revision. These are index lookups, which do not block writes. */
+    private OptionalLong lastDeletion(ByteRange key) throws EtcdException, InterruptedException {
+        for (long top = newest - 1; top >= seen; top -= MAX_TXN_OPS) {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            for (long revision = top; revision >= seen && revision > top - MAX_TXN_OPS; revision--) {
+                txn.addSuccess(RequestOp.newBuilder()
+                        .setRequestRange(request(key, revision).setCountOnly(true)));
+            }
+            List<ResponseOp> found;
+            try {
+                found = calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList();
+            } catch (RejectedException _) {
+                // Compacted, or a lower --max-txn-ops.
+                return OptionalLong.empty();
+            }
+            for (int i = 0; i < found.size(); i++) {
+                if (found.get(i).getResponseRange().getCount() > 0) {
+                    return OptionalLong.of(top - i + 1);
+                }
+            }
+        }
+        return OptionalLong.of(seen);
+    }
+
+    /** Whether a progress notification of this member means that all earlier events were sent. */
+    static boolean hasOrderedProgress(V3Calls calls) throws EtcdException, InterruptedException {
+        try {
+            Matcher version = VERSION.matcher(calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance())
+                    .value()
+                    .getVersion());
+            if (!version.lookingAt()) {
+                return false;
+            }
+            int[] parts = new int[ORDERED_PROGRESS_VERSION.length];
+            Arrays.setAll(parts, i -> Integer.parseInt(version.group(i + 1)));
+            return Arrays.compare(parts, ORDERED_PROGRESS_VERSION) >= 0;
+        } catch (RejectedException _) {
+            // Status may require root.
+            return false;
+        }
+    }
+
+    /** Closes a silent watch unless interrupted. Waits longer each time the user looks further back. */
+    private Thread timeout(ChangeStream stream, ByteRange range, long since, boolean requestsProgress) {
+        int steps = Long.SIZE - Long.numberOfLeadingZeros(Math.max(1, maxRevisions / KeyHistory.DEFAULT_REVISIONS));
+        return calls.scheduler().start("watch-timeout", () -> {
+            try {
+                for (long i = SILENCE.multipliedBy(steps).dividedBy(PROGRESS_INTERVAL); i > 0; i--) {
+                    if (requestsProgress) {
+                        stream.requestProgress();
+                    }
+                    calls.scheduler().sleep(PROGRESS_INTERVAL);
+                }
+                // A different count proves that events are due: the response to a large deletion takes long to build.
+                if (count(range, since) == count(range, newest)) {
+                    stream.close();
+                }
+            } catch (EtcdException _) {
+                stream.close();
+            } catch (InterruptedException _) {
+                // A response arrived.
+            }
+        });
+    }
+
+    private long count(ByteRange range, long revision) throws EtcdException, InterruptedException {
+        RangeRequest count = request(range, revision).setCountOnly(true).build();
+        return calls.call(V3Method.RANGE, count).value().getCount();
+    }
+
+    private static RangeRequest.Builder request(ByteRange range, long revision) {
+        return RangeReader.request(range).setRevision(revision);
+    }
+}

@@ -1,0 +1,185 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.Revisions.Changes;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.TxnRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Reads what one revision changed, by comparing ranges with the revision before. Unlike {@code prev_kv} on a range delete this
+ * can be bounded, and it leaves the request as it is. Immutable.
+ */
+final class RevisionReads {
+
+    private final V3Calls calls;
+    private final long revision;
+    private final Subtree.Bounds bounds;
+    private final Retries retries;
+
+    RevisionReads(V3Calls calls, long revision, Subtree.Bounds bounds, Retries retries) {
+        this.calls = calls;
+        this.revision = revision;
+        this.bounds = bounds;
+        this.retries = retries;
+    }
+
+    /** Reads ranges, each at its own revision, in as few transactions as the cluster accepts. */
+    static List<RangeResponse> all(V3Calls calls, List<RangeRequest> requests)
+            throws EtcdException, InterruptedException {
+        List<RangeResponse> responses = new ArrayList<>();
+        int maxOps = MutationRun.DEFAULT_MAX_TXN_OPS;
+        while (responses.size() < requests.size()) {
+            List<RangeRequest> next =
+                    requests.subList(responses.size(), Math.min(requests.size(), responses.size() + maxOps));
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            next.forEach(request -> txn.addSuccess(RequestOp.newBuilder().setRequestRange(request)));
+            try {
+                calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList().stream()
+                        .map(ResponseOp::getResponseRange)
+                        .forEach(responses::add);
+            } catch (RejectedException rejected) {
+                if (next.size() == 1 || !MutationRun.exceedsLimits(rejected)) {
+                    throw rejected;
+                }
+                maxOps = next.size() / 2;
+            }
+        }
+        return responses;
+    }
+
+    Changes deletedBy(Key directory) throws InterruptedException {
+        try {
+            List<ByteRange> ranges = new ArrayList<>(List.of(ByteRange.below(Pairs.bytes(directory.prefix()))));
+            if (!directory.isRoot()) {
+                ranges.addAll(retries.repeat(() -> calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes())))));
+            }
+            return changes(ranges);
+        } catch (EtcdException failure) {
+            return new Changes.Incomplete(Action.DELETE, directory, failure instanceof TooLargeException);
+        }
+    }
+
+    /** Only this request wrote at the revision, so it does not matter which branches of a transaction were taken. */
+    Changes changedBy(RawRequest request) throws InterruptedException {
+        List<RequestOp> writes =
+                operation(request).stream().flatMap(RevisionReads::writes).toList();
+        if (writes.isEmpty()) {
+            return new Changes.Complete(List.of());
+        }
+        List<ByteRange> ranges = writes.stream().map(RevisionReads::range).toList();
+        Action action = writes.getFirst().hasRequestPut() ? Action.SET : Action.DELETE;
+        Key first = calls.path(ranges.getFirst().from());
+        try {
+            return changes(ranges);
+        } catch (EtcdException failure) {
+            return new Changes.Incomplete(action, first, failure instanceof TooLargeException);
+        }
+    }
+
+    private Changes changes(List<ByteRange> ranges) throws EtcdException, InterruptedException {
+        Map<ByteString, KeyValue> before = read(ranges, revision - 1);
+        Map<ByteString, KeyValue> after = read(ranges, revision);
+        TreeSet<ByteString> keys = new TreeSet<>(ByteRange.ORDER);
+        keys.addAll(before.keySet());
+        keys.addAll(after.keySet());
+        List<Event> events = new ArrayList<>();
+        for (ByteString key : keys) {
+            Optional<KeyValue> was = Optional.ofNullable(before.get(key));
+            Optional<KeyValue> is = Optional.ofNullable(after.get(key));
+            if (!was.equals(is)) {
+                events.add(Pairs.event(calls.path(key), was, is, revision));
+            }
+        }
+        return new Changes.Complete(events);
+    }
+
+    /** Throws {@link TooLargeException} as soon as a page shows that the ranges exceed the bounds. */
+    private Map<ByteString, KeyValue> read(List<ByteRange> ranges, long at) throws EtcdException, InterruptedException {
+        Map<ByteString, KeyValue> found = new HashMap<>();
+        AtomicLong valueBytes = new AtomicLong();
+        // Revision 1 is the empty store, and has no predecessor.
+        new RangeScan(calls.at(Math.max(1, at)), retries.awaiting())
+                .readPages(ranges, PageCursor.Paging.BOUNDED, true, (page, _) -> {
+                    for (KeyValue pair : page.getKvsList()) {
+                        found.put(pair.getKey(), pair);
+                        valueBytes.addAndGet(pair.getValue().size());
+                    }
+                    bounds.check(Math.clamp(page.getCount(), found.size(), Integer.MAX_VALUE), valueBytes.get());
+                });
+        return found;
+    }
+
+    private static Optional<RequestOp> operation(RawRequest request) {
+        Optional<ByteString> message =
+                GatewayCall.of(request).map(call -> call.payload().toByteString());
+        if (message.isEmpty()) {
+            return Optional.empty();
+        }
+        RequestOp.Builder operation = RequestOp.newBuilder();
+        try {
+            return Optional.of(
+                    switch (request.path()) {
+                        case "/v3/kv/put" ->
+                            operation
+                                    .setRequestPut(PutRequest.parseFrom(message.get()))
+                                    .build();
+                        case "/v3/kv/deleterange" ->
+                            operation
+                                    .setRequestDeleteRange(DeleteRangeRequest.parseFrom(message.get()))
+                                    .build();
+                        case "/v3/kv/txn" ->
+                            operation
+                                    .setRequestTxn(TxnRequest.parseFrom(message.get()))
+                                    .build();
+                        default -> operation.build();
+                    });
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the message was built from the same type", e);
+        }
+    }
+
+    private static Stream<RequestOp> writes(RequestOp operation) {
+        if (operation.hasRequestTxn()) {
+            TxnRequest txn = operation.getRequestTxn();
+            return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                    .flatMap(RevisionReads::writes);
+        }
+        return operation.hasRequestPut() || operation.hasRequestDeleteRange() ? Stream.of(operation) : Stream.empty();
+    }
+
+    private static ByteRange range(RequestOp write) {
+        DeleteRangeRequest delete = write.getRequestDeleteRange();
+        return write.hasRequestPut()
+                ? ByteRange.only(write.getRequestPut().getKey())
+                : ByteRange.of(delete.getKey(), delete.getRangeEnd());
+    }
+}

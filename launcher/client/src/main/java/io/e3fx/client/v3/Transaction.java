@@ -1,0 +1,216 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.Write;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeResponse;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.messages.TxnResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Sends a transaction, or determines from past revisions whether it was applied. Immutable. */
+final class Transaction {
+
+    /**
+     * The result of a transaction.
+     *
+     * @param found the previous state of each part's key. A directory delete has a placeholder, unless it was applied
+     *     and found no keys
+     * @param revision the revision of the response, or the one at which the transaction was applied
+     */
+    record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {}
+
+    private static final Optional<KeyValue> SOME_KEYS = Optional.of(KeyValue.getDefaultInstance());
+
+    private final V3Calls calls;
+    private final List<TxnPart> parts;
+
+    Transaction(V3Calls calls, List<TxnPart> parts) {
+        this.calls = calls;
+        this.parts = parts;
+    }
+
+    Result send() throws EtcdException, InterruptedException {
+        Reply<TxnResponse> reply = calls.call(V3Method.TXN, TxnPart.request(parts, true));
+        boolean isApplied = reply.value().getSucceeded();
+        Iterator<ResponseOp> responses = reply.value().getResponsesList().iterator();
+        List<Optional<KeyValue>> found = new ArrayList<>();
+        for (TxnPart part : parts) {
+            if (isApplied) {
+                found.add(previous(part, responses));
+            } else {
+                found.add(part.comparesKey() ? first(responses.next().getResponseRange()) : SOME_KEYS);
+            }
+        }
+        return new Result(isApplied, found, reply.value().getHeader().getRevision());
+    }
+
+    /** Whether a response created a revision. A repeated directory delete succeeds without one. */
+    boolean hasChanged(Result result) {
+        return result.isApplied()
+                && (!parts.stream().allMatch(TxnPart::isTree)
+                        || result.found().stream().anyMatch(Optional::isPresent));
+    }
+
+    /**
+     * Searches for the revision that this transaction created: one before which all guards held, and after which all
+     * keys are as the transaction would leave them. An identical write by another client also counts.
+     *
+     * @param sinceRevision a revision from before the transaction was sent
+     * @throws EtcdException also if the revisions since then are compacted
+     */
+    Optional<Result> find(long sinceRevision) throws EtcdException, InterruptedException {
+        long newest = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0);
+        TxnPart witness = parts.stream()
+                .min(Comparator.comparingInt(part -> part.comparesRevision() ? 0 : part.isTree() ? 2 : 1))
+                .orElseThrow();
+        long revision = nextChange(witness, sinceRevision, newest);
+        while (revision <= newest) {
+            long candidate = revision;
+            Optional<List<Optional<KeyValue>>> before = appliedAt(candidate);
+            if (before.isPresent() || witness.comparesRevision() || witness.isTree()) {
+                return before.map(found -> new Result(true, found, candidate));
+            }
+            revision = nextChange(witness, candidate, newest);
+        }
+        return Optional.empty();
+    }
+
+    /** The first revision after this one that changed the key or emptied the directory; above the newest if there is none. */
+    private long nextChange(TxnPart part, long after, long newest) throws EtcdException, InterruptedException {
+        if (part.write() instanceof Write.DeletePrefix tree) {
+            long maxRevision = tree.maxRevision().orElse(after);
+            Probe isGone = revision -> isEmpty(part, range(revision).setMaxCreateRevision(maxRevision));
+            return isGone.holdsAt(after) ? newest + 1 : bisect(after, newest, isGone);
+        }
+        if (modRevision(part, after) != 0) {
+            return bisect(after, newest, revision -> {
+                long modRevision = modRevision(part, revision);
+                return modRevision == 0 || modRevision > after;
+            });
+        }
+        // A key that is absent at two revisions may have existed in between.
+        for (long from = after + 1; from <= newest; from += MutationRun.DEFAULT_MAX_TXN_OPS) {
+            long to = Math.min(newest, from + MutationRun.DEFAULT_MAX_TXN_OPS - 1);
+            List<RangeRequest> requests = LongStream.rangeClosed(from, to)
+                    .mapToObj(revision -> at(part, revision).setCountOnly(true).build())
+                    .toList();
+            List<RangeResponse> responses = RevisionReads.all(calls, requests);
+            for (int i = 0; i < responses.size(); i++) {
+                if (responses.get(i).getCount() > 0) {
+                    return from + i;
+                }
+            }
+        }
+        return newest + 1;
+    }
+
+    /** A condition that holds from some revision on. */
+    private interface Probe {
+        boolean holdsAt(long revision) throws EtcdException, InterruptedException;
+    }
+
+    private static long bisect(long after, long newest, Probe probe) throws EtcdException, InterruptedException {
+        if (after >= newest || !probe.holdsAt(newest)) {
+            return newest + 1;
+        }
+        long low = after + 1;
+        long high = newest;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (probe.holdsAt(middle)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** The keys before this revision, if the transaction created it. */
+    private Optional<List<Optional<KeyValue>>> appliedAt(long revision) throws EtcdException, InterruptedException {
+        List<RangeRequest> requests = new ArrayList<>();
+        for (TxnPart part : parts) {
+            if (!part.isTree()) {
+                requests.add(at(part, revision - 1).build());
+                requests.add(at(part, revision).build());
+            }
+        }
+        Iterator<RangeResponse> responses = RevisionReads.all(calls, requests).iterator();
+        List<Optional<KeyValue>> found = new ArrayList<>();
+        for (TxnPart part : parts) {
+            if (part.write() instanceof Write.DeletePrefix tree) {
+                long maxRevision = tree.maxRevision().orElse(revision);
+                if (!isEmpty(part, range(revision))
+                        || !isEmpty(part, range(revision - 1).setMinModRevision(maxRevision + 1))) {
+                    return Optional.empty();
+                }
+                found.add(isEmpty(part, range(revision - 1)) ? Optional.empty() : SOME_KEYS);
+            } else {
+                Optional<KeyValue> before = first(responses.next());
+                if (!part.holds(before) || !first(responses.next()).equals(part.after(before, revision))) {
+                    return Optional.empty();
+                }
+                found.add(before);
+            }
+        }
+        return Optional.of(found);
+    }
+
+    /** Whether a directory has no keys that pass the filters of this request. */
+    private boolean isEmpty(TxnPart tree, RangeRequest.Builder request) throws EtcdException, InterruptedException {
+        List<RangeRequest> requests = tree.operations().stream()
+                .map(RequestOp::getRequestDeleteRange)
+                .map(range -> request.setKey(range.getKey())
+                        .setRangeEnd(range.getRangeEnd())
+                        .setKeysOnly(true)
+                        .setLimit(1)
+                        .build())
+                .toList();
+        return RevisionReads.all(calls, requests).stream().allMatch(response -> response.getKvsCount() == 0);
+    }
+
+    /** The mod revision of a key at a revision; 0 if it did not exist. */
+    private long modRevision(TxnPart part, long revision) throws EtcdException, InterruptedException {
+        RangeRequest request = at(part, revision).setKeysOnly(true).build();
+        return first(calls.call(V3Method.RANGE, request).value())
+                .map(KeyValue::getModRevision)
+                .orElse(0L);
+    }
+
+    private static RangeRequest.Builder at(TxnPart part, long revision) {
+        return range(revision).setKey(part.key());
+    }
+
+    private static RangeRequest.Builder range(long revision) {
+        return RangeRequest.newBuilder().setRevision(revision);
+    }
+
+    private static Optional<KeyValue> previous(TxnPart part, Iterator<ResponseOp> responses) {
+        if (part.isTree()) {
+            long deleted = 0;
+            for (int i = 0; i < part.operations().size(); i++) {
+                deleted += responses.next().getResponseDeleteRange().getDeleted();
+            }
+            return deleted > 0 ? SOME_KEYS : Optional.empty();
+        }
+        ResponseOp response = responses.next();
+        return response.getResponsePut().hasPrevKv()
+                ? Optional.of(response.getResponsePut().getPrevKv())
+                : response.getResponseDeleteRange().getPrevKvsList().stream().findFirst();
+    }
+
+    private static Optional<KeyValue> first(RangeResponse response) {
+        return response.getKvsList().stream().findFirst();
+    }
+}

@@ -1,0 +1,267 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.ReadableKeys;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import com.google.protobuf.ByteString;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.Permission.Access;
+import io.e3fx.client.auth.Permission.Keys;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
+import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.messages.AuthDisableRequest;
+import io.e3fx.messages.AuthEnableRequest;
+import io.e3fx.messages.AuthRoleAddRequest;
+import io.e3fx.messages.AuthRoleDeleteRequest;
+import io.e3fx.messages.AuthRoleGetRequest;
+import io.e3fx.messages.AuthRoleGrantPermissionRequest;
+import io.e3fx.messages.AuthRoleListRequest;
+import io.e3fx.messages.AuthRoleRevokePermissionRequest;
+import io.e3fx.messages.AuthUserAddRequest;
+import io.e3fx.messages.AuthUserChangePasswordRequest;
+import io.e3fx.messages.AuthUserDeleteRequest;
+import io.e3fx.messages.AuthUserGetRequest;
+import io.e3fx.messages.AuthUserGrantRoleRequest;
+import io.e3fx.messages.AuthUserListRequest;
+import io.e3fx.messages.AuthUserRevokeRoleRequest;
+import io.e3fx.messages.AuthenticateRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** A client of the Auth service. Thread-safe. */
+final class V3AccountAccess implements AccountAccess {
+
+    private static final int MAX_CONCURRENT_READS = 16;
+
+    private final V3Calls calls;
+
+    V3AccountAccess(V3Calls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public Accounts read() throws EtcdException, InterruptedException {
+        boolean isAuthEnabled = isAuthEnabled();
+        List<String> users;
+        List<String> roles;
+        try {
+            users = calls.call(V3Method.USERS, AuthUserListRequest.getDefaultInstance())
+                    .value()
+                    .getUsersList();
+            roles = calls.call(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance())
+                    .value()
+                    .getRolesList();
+        } catch (RejectedException rejected) {
+            if (!isAuthEnabled || !rejected.is(Reason.PERMISSION_DENIED)) {
+                throw rejected;
+            }
+            return own();
+        }
+        return new Accounts(isAuthEnabled, Accounts.Scope.ALL, each(users, this::user), each(roles, this::role));
+    }
+
+    @Override
+    public WritableKeys writableKeys() throws EtcdException, InterruptedException {
+        return ReadableKeys.writable(calls);
+    }
+
+    /** Every user may read their own account and roles. */
+    private Accounts own() throws EtcdException, InterruptedException {
+        if (calls.credentials().isEmpty()) {
+            return new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
+        }
+        User user = user(calls.credentials().get().user());
+        return new Accounts(true, Accounts.Scope.OWN, List.of(user), each(user.roles(), this::role));
+    }
+
+    /**
+     * Detects whether authentication is enabled from the error for an empty login, which works for every caller and
+     * etcd version.
+     */
+    private boolean isAuthEnabled() throws EtcdException, InterruptedException {
+        try {
+            calls.call(V3Method.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
+            return true;
+        } catch (RejectedException rejected) {
+            return !rejected.error().message().contains("authentication is not enabled");
+        }
+    }
+
+    private User user(String name) throws EtcdException, InterruptedException {
+        return new User(
+                name,
+                calls.call(
+                                V3Method.USER,
+                                AuthUserGetRequest.newBuilder().setName(name).build())
+                        .value()
+                        .getRolesList());
+    }
+
+    private Role role(String name) throws EtcdException, InterruptedException {
+        return new Role(
+                name,
+                calls
+                        .call(
+                                V3Method.ROLE,
+                                AuthRoleGetRequest.newBuilder().setRole(name).build())
+                        .value()
+                        .getPermList()
+                        .stream()
+                        .map(one -> new Permission(keys(one.getKey(), one.getRangeEnd()), access(one.getPermType())))
+                        .toList());
+    }
+
+    private interface Lookup<T> {
+        T get(String name) throws EtcdException, InterruptedException;
+    }
+
+    /** Reads several users or roles concurrently, because the API returns one at a time. */
+    private <T> List<T> each(List<String> names, Lookup<T> lookup) throws EtcdException, InterruptedException {
+        ExecutorService threads =
+                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, calls.scheduler().threads("account-read"));
+        try {
+            List<T> results = new ArrayList<>();
+            for (Future<T> read : names.stream()
+                    .map(name -> threads.submit(() -> lookup.get(name)))
+                    .toList()) {
+                results.add(read.get());
+            }
+            return results;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof EtcdException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException(e);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Override
+    public void apply(AccountChange change) throws EtcdException, InterruptedException {
+        switch (change) {
+            case AccountChange.Enable() -> calls.call(V3Method.ENABLE_AUTH, AuthEnableRequest.getDefaultInstance());
+            case AccountChange.Disable() -> calls.call(V3Method.DISABLE_AUTH, AuthDisableRequest.getDefaultInstance());
+            case AccountChange.AddUser(var user) ->
+                calls.call(
+                        V3Method.ADD_USER,
+                        AuthUserAddRequest.newBuilder()
+                                .setName(user.user())
+                                .setPassword(user.password())
+                                .build());
+            case AccountChange.SetPassword(var user) ->
+                calls.call(
+                        V3Method.CHANGE_PASSWORD,
+                        AuthUserChangePasswordRequest.newBuilder()
+                                .setName(user.user())
+                                .setPassword(user.password())
+                                .build());
+            case AccountChange.RemoveUser(String name) ->
+                calls.call(
+                        V3Method.DELETE_USER,
+                        AuthUserDeleteRequest.newBuilder().setName(name).build());
+            case AccountChange.GrantRole(String user, String role) ->
+                calls.call(
+                        V3Method.GRANT_ROLE,
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser(user)
+                                .setRole(role)
+                                .build());
+            case AccountChange.RevokeRole(String user, String role) ->
+                calls.call(
+                        V3Method.REVOKE_ROLE,
+                        AuthUserRevokeRoleRequest.newBuilder()
+                                .setName(user)
+                                .setRole(role)
+                                .build());
+            case AccountChange.AddRole(String name) ->
+                calls.call(
+                        V3Method.ADD_ROLE,
+                        AuthRoleAddRequest.newBuilder().setName(name).build());
+            case AccountChange.RemoveRole(String name) ->
+                calls.call(
+                        V3Method.DELETE_ROLE,
+                        AuthRoleDeleteRequest.newBuilder().setRole(name).build());
+            case AccountChange.GrantPermission(String role, Permission permission) -> allow(role, permission);
+            case AccountChange.RevokePermission(String role, Permission permission) ->
+                calls.call(
+                        V3Method.REVOKE_PERMISSION,
+                        AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole(role)
+                                .setKey(key(permission.keys()))
+                                .setRangeEnd(rangeEnd(permission.keys()))
+                                .build());
+        }
+    }
+
+    private void allow(String role, Permission permission) throws EtcdException, InterruptedException {
+        calls.call(
+                V3Method.GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(role)
+                        .setPerm(io.e3fx.messages.Permission.newBuilder()
+                                .setPermType(type(permission.access()))
+                                .setKey(key(permission.keys()))
+                                .setRangeEnd(rangeEnd(permission.keys())))
+                        .build());
+    }
+
+    private static Access access(io.e3fx.messages.Permission.Type type) {
+        return switch (type) {
+            case READ -> Access.READ;
+            case WRITE -> Access.WRITE;
+            case READWRITE, UNRECOGNIZED -> Access.READ_WRITE;
+        };
+    }
+
+    private static io.e3fx.messages.Permission.Type type(Access access) {
+        return switch (access) {
+            case READ -> io.e3fx.messages.Permission.Type.READ;
+            case WRITE -> io.e3fx.messages.Permission.Type.WRITE;
+            case READ_WRITE -> io.e3fx.messages.Permission.Type.READWRITE;
+        };
+    }
+
+    private static Keys keys(ByteString key, ByteString rangeEnd) {
+        if (rangeEnd.isEmpty()) {
+            return new Keys.Key(Pairs.bytes(key));
+        }
+        ByteRange range = ByteRange.of(key, rangeEnd);
+        return range.equals(ByteRange.below(range.from()))
+                ? new Keys.Prefix(Pairs.bytes(range.from()))
+                : new Keys.Range(Pairs.bytes(range.from()), Pairs.bytes(range.end()));
+    }
+
+    private static ByteString key(Keys keys) {
+        return switch (keys) {
+            case Keys.Key(Bytes name) -> Pairs.bytes(name);
+            case Keys.Prefix _, Keys.Range _ -> range(keys).key();
+        };
+    }
+
+    private static ByteString rangeEnd(Keys keys) {
+        return keys instanceof Keys.Key ? ByteString.EMPTY : range(keys).rangeEnd();
+    }
+
+    private static ByteRange range(Keys keys) {
+        return switch (keys) {
+            case Keys.Key(Bytes name) -> ByteRange.only(Pairs.bytes(name));
+            case Keys.Prefix(Bytes start) -> ByteRange.below(Pairs.bytes(start));
+            case Keys.Range(Bytes first, Bytes end) -> new ByteRange(Pairs.bytes(first), Pairs.bytes(end));
+        };
+    }
+}

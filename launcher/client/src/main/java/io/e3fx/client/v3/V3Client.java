@@ -1,0 +1,376 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.GatewayCall;
+import io.e3fx.client.v3.rpc.GrpcErrors;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.SnapshotTransport;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.Retries;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.messages.MemberListRequest;
+import io.e3fx.messages.MemberListResponse;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RequestOp;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
+import io.e3fx.messages.TxnRequest;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchRequest;
+import io.e3fx.messages.WatchResponse;
+import io.e3fx.snapshot.SnapshotIndex;
+import java.net.URI;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * A client of etcd's v3 API, over gRPC. The API has no directories, so they are derived from the separators in keys
+ * ({@link Key}), and revisions serve as indexes. A restricted user sees only the readable keys.
+ */
+public final class V3Client implements ClusterClient, KeyHistory {
+
+    /** The endpoint of every snapshot. The name cannot be resolved (RFC 2606). */
+    public static final Endpoint SNAPSHOT = Endpoint.parse("http://snapshot.invalid");
+
+    private final V3Calls calls;
+    private final boolean ownsCalls;
+
+    /** The directories that callers were shown; {@link ChangeStream} reports their changes. */
+    private final Set<Key> directories;
+
+    public V3Client(List<Endpoint> endpoints, ClientOptions options) {
+        this(new V3Calls(endpoints, options));
+    }
+
+    /**
+     * A read-only client of a snapshot, which opens no connection; its one endpoint is {@link #SNAPSHOT}. The caller closes the
+     * snapshot's file after the client.
+     *
+     * @param options without credentials and without a cluster identity
+     */
+    public V3Client(SnapshotIndex snapshot, ClientOptions options) {
+        this(new V3Calls(
+                List.of(SNAPSHOT),
+                options,
+                new SnapshotTransport(snapshot, options.limits().maxReplyBytes())));
+    }
+
+    private V3Client(V3Calls calls) {
+        this.calls = calls;
+        this.directories = ConcurrentHashMap.newKeySet();
+        this.ownsCalls = true;
+    }
+
+    private V3Client(V3Calls calls, Set<Key> directories) {
+        this.calls = calls;
+        this.directories = directories;
+        this.ownsCalls = false;
+    }
+
+    /**
+     * Returns a client that reads keys as they were at a revision, without TTLs, and rejects writes. Once the revision
+     * is compacted, reads fail with {@link Reason#COMPACTED}. It shares this client's connections and is
+     * closed with it.
+     */
+    public V3Client at(long revision) {
+        return new V3Client(calls.at(revision), ConcurrentHashMap.newKeySet());
+    }
+
+    /** The same as {@link #at} with serializable reads, which need no quorum. Choose the member with {@link #via}. */
+    public V3Client serializableAt(long revision) {
+        return new V3Client(calls.serializableAt(revision), ConcurrentHashMap.newKeySet());
+    }
+
+    /** Returns access to leases, valid until this client is closed. */
+    public LeaseAccess leases() {
+        return new V3LeaseAccess(calls);
+    }
+
+    /** Returns access to the raw gRPC methods, valid until this client is closed. */
+    public V3Calls calls() {
+        return calls;
+    }
+
+    /** Returns access to maintenance operations, valid until this client is closed. */
+    public Maintenance maintenance() {
+        return new V3Maintenance(calls);
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return calls.rotation().endpoints();
+    }
+
+    @Override
+    public void useEndpoints(List<Endpoint> endpoints) {
+        calls.rotation().use(endpoints);
+    }
+
+    @Override
+    public V3Client via(Endpoint endpoint) {
+        return new V3Client(calls.via(endpoint), directories);
+    }
+
+    @Override
+    public KeyAccess keys() {
+        return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
+    }
+
+    /** Keys that reread the user's permissions before each listing of {@code top}, and report a change. */
+    public KeyAccess keys(Key top, Runnable permissionsChanged) {
+        return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
+    }
+
+    /**
+     * Sends a JSON gateway request over gRPC, because the gateway may be disabled and does not support certificate
+     * users. For a streaming method, returns only the first message.
+     *
+     * @return absent if there is no matching gRPC method
+     */
+    public Optional<RawReply> send(RawRequest request) throws EtcdException, InterruptedException {
+        Optional<GatewayCall> call = GatewayCall.of(request);
+        return call.isPresent() ? Optional.of(call.get().send(calls)) : Optional.empty();
+    }
+
+    @Override
+    public Coverage past(Key path, Watch.Scope scope, long maxRevisions, Consumer<? super Event> sink)
+            throws EtcdException, InterruptedException {
+        Watch place = scope == Watch.Scope.KEY ? Watch.key(path) : Watch.subtree(path);
+        Reply<?> now = calls.call(V3Method.RANGE, calls.query());
+        // Read from the member that reported the current revision, because another one may lag.
+        V3Client member = via(now.endpoint());
+        PastChanges.Opening opening = (range, since) -> member.watch(List.of(range), place, since, new HashSet<>());
+        return new PastChanges(member.calls, opening, now.etcdIndex().orElse(0), maxRevisions, sink).read(place);
+    }
+
+    @Override
+    public WatchStream follow(Key path, long since) throws EtcdException, InterruptedException {
+        List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
+        if (since > 0 && readable.size() > 1) {
+            // Ranges are watched independently, so the last event of one is not a safe resume point for the others.
+            throw GrpcErrors.rejected(
+                    Reason.COMPACTED,
+                    "A watch on multiple ranges cannot be resumed",
+                    path,
+                    since,
+                    endpoints().getFirst());
+        }
+        long first = since > 0
+                ? since
+                : calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
+        return watch(readable, Watch.subtree(path), first, directories);
+    }
+
+    private ChangeStream watch(List<ByteRange> ranges, Watch watch, long since, Set<Key> shown)
+            throws EtcdException, InterruptedException {
+        List<WatchRequest> requests = ranges.stream()
+                .map(range -> WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(range.key())
+                                .setRangeEnd(range.rangeEnd())
+                                .setStartRevision(since)
+                                .setPrevKv(true))
+                        .build())
+                .toList();
+        V3Calls.Opened<WatchResponse> opened = calls.open(V3Method.WATCH, requests);
+        Reply<WatchResponse> first = opened.first();
+        Reply<Watch> start = new Reply<>(
+                watch,
+                OptionalLong.of(since - 1),
+                first.raftIndex(),
+                first.raftTerm(),
+                first.clusterId(),
+                first.endpoint());
+        ChangeStream stream = new ChangeStream(calls, shown, opened, start, ranges.equals(List.of(ByteRange.ALL)));
+        stream.check(first.value());
+        return stream;
+    }
+
+    @Override
+    public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
+        return calls.call(V3Method.RANGE, calls.query()).map(_ -> true);
+    }
+
+    /**
+     * Commits a Raft entry that changes no key and no revision: a transaction whose only operation is an empty transaction.
+     * Any operation but a range makes a transaction a write. It names no key, so it needs no permission, and it takes no
+     * space, so NOSPACE does not reject it. Requires etcd 3.3.
+     */
+    public void commitNoOp() throws EtcdException, InterruptedException {
+        RequestOp empty = RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.getDefaultInstance())
+                .build();
+        var _ = calls.call(
+                V3Method.TXN, TxnRequest.newBuilder().addSuccess(empty).build());
+    }
+
+    @Override
+    public Reply<List<Member>> members() throws EtcdException, InterruptedException {
+        Reply<MemberListResponse> reply = calls.call(V3Method.MEMBERS, MemberListRequest.getDefaultInstance());
+        return reply.map(list -> list.getMembersList().stream()
+                .sorted(Comparator.comparing(io.e3fx.messages.Member::getID, Long::compareUnsigned))
+                .map(member -> new Member(
+                        Long.toHexString(member.getID()),
+                        member.getName(),
+                        urls(member.getPeerURLsList(), reply.endpoint()),
+                        urls(member.getClientURLsList(), reply.endpoint()),
+                        member.getIsLearner()))
+                .toList());
+    }
+
+    /** etcd's gRPC proxy advertises an address without a scheme. */
+    private static List<URI> urls(List<String> texts, Endpoint contacted) {
+        return texts.stream()
+                .map(text -> text.contains("://") ? text : contacted.uri().getScheme() + "://" + text)
+                .map(URI::create)
+                .toList();
+    }
+
+    @Override
+    public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
+        Reply<StatusResponse> reply;
+        try {
+            reply = calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance());
+        } catch (RejectedException rejected) {
+            return statsWithoutStatus(rejected.endpoint().orElseThrow(() -> rejected));
+        }
+        StatusResponse status = reply.value();
+        long id = status.getHeader().getMemberId();
+        MemberStats.Role role = status.getLeader() == 0
+                ? MemberStats.Role.CANDIDATE
+                : status.getLeader() == id ? MemberStats.Role.LEADER : MemberStats.Role.FOLLOWER;
+        MemberStats stats = new MemberStats(
+                Long.toHexString(id),
+                "",
+                role,
+                Optional.empty(),
+                status.getLeader() == 0 ? Optional.empty() : Optional.of(Long.toHexString(status.getLeader())),
+                Optional.empty(),
+                Optional.of(V3Maintenance.status(status)));
+        return new Reply<>(
+                stats,
+                reply.etcdIndex(),
+                OptionalLong.of(Math.max(status.getRaftAppliedIndex(), status.getRaftIndex())),
+                OptionalLong.of(status.getRaftTerm()),
+                reply.clusterId(),
+                reply.endpoint());
+    }
+
+    /** For a member that has just rejected Status. If it cannot serve a linearizable request, it has no quorum. */
+    private Reply<MemberStats> statsWithoutStatus(Endpoint member) throws EtcdException, InterruptedException {
+        try {
+            return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNTOLD);
+        } catch (UnavailableException failure) {
+            if (failure.attempts().stream()
+                    .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
+                // A learner serves no MemberList, so all that is known is that it responds.
+                OptionalLong none = OptionalLong.empty();
+                return new Reply<>(minimalStats("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
+            }
+            return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
+        }
+    }
+
+    private Reply<MemberStats> stats(MemberListRequest request, MemberStats.Role role)
+            throws EtcdException, InterruptedException {
+        return calls.call(V3Method.MEMBERS, request)
+                .map(list -> minimalStats(Long.toHexString(list.getHeader().getMemberId()), role));
+    }
+
+    private static MemberStats minimalStats(String id, MemberStats.Role role) {
+        return new MemberStats(id, "", role, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Reads the user's permissions again, and returns whether the readable keys changed. */
+    boolean refreshPermissions() throws EtcdException, InterruptedException {
+        return calls.refreshPermissions();
+    }
+
+    @Override
+    public AccountAccess accounts() {
+        return new V3AccountAccess(calls);
+    }
+
+    @Override
+    public Reply<Boolean> exists(Key path) throws EtcdException, InterruptedException {
+        boolean isRoot = path.isRoot();
+        List<ByteRange> below = isRoot ? List.of() : calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
+        RangeRequest.Builder probe = calls.query().toBuilder().setSerializable(true);
+        if (!below.isEmpty()) {
+            probe.setKey(below.getFirst().key())
+                    .setRangeEnd(below.getFirst().rangeEnd())
+                    .setLimit(1);
+        }
+        return calls.call(V3Method.RANGE, probe.build())
+                .map(found -> isRoot || (!below.isEmpty() && found.getKvsCount() > 0));
+    }
+
+    /** Reads one key from the responding member's own store, without a quorum and without its TTL. */
+    public Reply<Optional<KeyNode>> readSerializable(Key key) throws EtcdException, InterruptedException {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(Pairs.bytes(key.bytes()))
+                .setSerializable(true)
+                .build();
+        return calls.call(V3Method.RANGE, request)
+                .map(found -> found.getKvsList().stream().findFirst().map(pair -> Pairs.key(key, pair)));
+    }
+
+    @Override
+    public long newestIndex(Key directory) throws EtcdException, InterruptedException {
+        return exists(Key.ROOT).etcdIndex().orElse(0);
+    }
+
+    @Override
+    public Reply<KeyCount> count(Key directory) throws EtcdException, InterruptedException {
+        Reply<Boolean> before = exists(Key.ROOT);
+        V3Calls member = calls.via(before.endpoint());
+        long keys = 0;
+        for (ByteRange range : calls.readableOf(ByteRange.below(Pairs.bytes(directory.prefix())))) {
+            RangeRequest request = RangeRequest.newBuilder()
+                    .setKey(range.key())
+                    .setRangeEnd(range.rangeEnd())
+                    .setCountOnly(true)
+                    .setSerializable(true)
+                    .build();
+            keys += member.call(V3Method.RANGE, request).value().getCount();
+        }
+        KeyCount count = new KeyCount(keys, KeyCount.Precision.EXACT);
+        return before.map(_ -> count);
+    }
+
+    @Override
+    public void close() {
+        if (ownsCalls) {
+            calls.close();
+        }
+    }
+}

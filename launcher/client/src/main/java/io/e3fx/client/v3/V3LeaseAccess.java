@@ -1,0 +1,110 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
+import com.google.protobuf.ByteString;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.RejectedException;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.LeaseKeepAliveRequest;
+import io.e3fx.messages.LeaseLeasesRequest;
+import io.e3fx.messages.LeaseRevokeRequest;
+import io.e3fx.messages.LeaseStatus;
+import io.e3fx.messages.LeaseTimeToLiveRequest;
+import io.e3fx.messages.LeaseTimeToLiveResponse;
+import io.e3fx.messages.RangeRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A client of the Lease service. Thread-safe. */
+final class V3LeaseAccess implements LeaseAccess {
+
+    private static final int NOT_FOUND = 404;
+
+    private final V3Calls calls;
+
+    V3LeaseAccess(V3Calls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public List<Long> ids() throws EtcdException, InterruptedException {
+        return calls.call(V3Method.LEASES, LeaseLeasesRequest.getDefaultInstance()).value().getLeasesList().stream()
+                .map(LeaseStatus::getID)
+                .sorted(Long::compareUnsigned)
+                .toList();
+    }
+
+    @Override
+    public Optional<Lease> read(long id) throws EtcdException, InterruptedException {
+        LeaseTimeToLiveResponse response = calls.call(
+                        V3Method.TIME_TO_LIVE,
+                        LeaseTimeToLiveRequest.newBuilder()
+                                .setID(id)
+                                .setKeys(true)
+                                .build())
+                .value();
+        if (response.getGrantedTTL() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new Lease(
+                id,
+                Duration.ofSeconds(response.getGrantedTTL()),
+                calls.scheduler().instant().plusSeconds(Math.max(0, response.getTTL())),
+                response.getKeysCount(),
+                response.getKeysList().stream()
+                        .sorted(ByteString.unsignedLexicographicalComparator())
+                        .limit(Lease.MAX_KEYS)
+                        .map(calls::path)
+                        .toList()));
+    }
+
+    @Override
+    public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
+        // Since 3.7, etcd omits the lease from keys-only responses.
+        long id = calls
+                .call(
+                        V3Method.RANGE,
+                        RangeRequest.newBuilder()
+                                .setKey(Pairs.bytes(key.bytes()))
+                                .build())
+                .value()
+                .getKvsList()
+                .stream()
+                .mapToLong(KeyValue::getLease)
+                .findFirst()
+                .orElse(0);
+        return id == 0 ? Optional.empty() : read(id);
+    }
+
+    @Override
+    public long grant(Duration time) throws EtcdException, InterruptedException {
+        return KeyExpirations.grant(calls, time.toSeconds());
+    }
+
+    @Override
+    public Duration renew(long id) throws EtcdException, InterruptedException {
+        return Duration.ofSeconds(calls.call(
+                        V3Method.KEEP_ALIVE,
+                        LeaseKeepAliveRequest.newBuilder().setID(id).build())
+                .value()
+                .getTTL());
+    }
+
+    @Override
+    public void revoke(long id) throws EtcdException, InterruptedException {
+        try {
+            var _ = calls.call(
+                    V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
+        } catch (RejectedException rejected) {
+            if (rejected.error().httpStatus() != NOT_FOUND) {
+                throw rejected;
+            }
+        }
+    }
+}

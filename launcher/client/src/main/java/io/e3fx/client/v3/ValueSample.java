@@ -1,0 +1,93 @@
+package io.e3fx.client.v3;
+
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.messages.KeyValue;
+import io.e3fx.messages.RangeResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Predicate;
+
+/**
+ * Searches the readable values below a directory at a bounded cost. It reads a page of each subdirectory before it reads
+ * more of any, so a large one does not hide the others. Used once, by one thread.
+ */
+public final class ValueSample {
+
+    public record Bounds(int pageKeys, int maxRequests) {}
+
+    public enum Outcome {
+        FOUND,
+        /** No readable value matches. */
+        ABSENT,
+        /** None of the values that were read matches, but there are more. */
+        NOT_SEEN
+    }
+
+    /** etcd walks its index to the end of a range, whatever the limit. */
+    private static final long MAX_WALKED_KEYS = 3_000_000;
+
+    private static final long MAX_BYTES = 16 << 20;
+
+    /** Unread keys of the directory whose prefix has this length. */
+    private record Rest(ByteRange range, int prefixBytes) {}
+
+    private final V3Calls calls;
+    private final Bounds bounds;
+    private final Deque<Rest> unread = new ArrayDeque<>();
+
+    /** Sends nothing yet. */
+    public ValueSample(V3Client client, Bounds bounds) {
+        this.calls = client.calls();
+        this.bounds = bounds;
+    }
+
+    /** Stops at the first value that matches. */
+    public Outcome find(Key directory, Predicate<Bytes> isWanted) throws EtcdException, InterruptedException {
+        ByteString prefix = Pairs.bytes(directory.prefix());
+        calls.readableOf(ByteRange.below(prefix)).forEach(range -> unread.add(new Rest(range, prefix.size())));
+        RangeReader reader = new RangeReader(calls, 0);
+        long walkedKeys = 0;
+        long bytes = 0;
+        for (int requests = 0; !unread.isEmpty(); requests++) {
+            if (requests == bounds.maxRequests() || walkedKeys >= MAX_WALKED_KEYS || bytes >= MAX_BYTES) {
+                return Outcome.NOT_SEEN;
+            }
+            Rest rest = unread.removeFirst();
+            RangeResponse page = reader.read(RangeReader.request(rest.range()).setLimit(bounds.pageKeys()));
+            if (page.getKvsList().stream()
+                    .map(KeyValue::getValue)
+                    .map(Pairs::bytes)
+                    .anyMatch(isWanted)) {
+                return Outcome.FOUND;
+            }
+            walkedKeys += page.getCount();
+            bytes += page.getSerializedSize();
+            if (page.getMore()) {
+                continueAfter(page.getKvsList().getLast().getKey(), rest);
+            }
+        }
+        return Outcome.ABSENT;
+    }
+
+    /** Postpones the subdirectory in which a page has ended. */
+    private void continueAfter(ByteString last, Rest rest) {
+        ByteRange remaining = rest.range().startingAt(ByteRange.after(last));
+        int separator = Pairs.bytes(last).indexOf(calls.separator(), Math.max(1, rest.prefixBytes()));
+        if (separator < 0) {
+            remaining.and(rest.range()).ifPresent(range -> unread.addLast(new Rest(range, rest.prefixBytes())));
+            return;
+        }
+        ByteRange subdirectory = ByteRange.below(last.substring(0, separator + 1));
+        subdirectory.and(remaining).ifPresent(range -> unread.addLast(new Rest(range, separator + 1)));
+        ByteRange.ALL
+                .startingAt(subdirectory.end())
+                .and(remaining)
+                .ifPresent(range -> unread.addFirst(new Rest(range, rest.prefixBytes())));
+    }
+}

@@ -1,0 +1,117 @@
+package io.e3fx.client.v3.rpc;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.kv.KeyRange;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A half-open range of keys in byte order. Immutable.
+ *
+ * @param end the exclusive upper bound; empty if unbounded
+ */
+public record ByteRange(ByteString from, ByteString end) {
+
+    /** All keys, since no key is empty. */
+    public static final ByteRange ALL = new ByteRange(ByteString.EMPTY, ByteString.EMPTY);
+
+    public static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
+
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    private static final int LAST_BYTE = 0xff;
+
+    /** All keys with this prefix. */
+    public static ByteRange below(ByteString prefix) {
+        for (int i = prefix.size() - 1; i >= 0; i--) {
+            int last = prefix.byteAt(i) & LAST_BYTE;
+            if (last < LAST_BYTE) {
+                ByteString next = ByteString.copyFrom(new byte[] {(byte) (last + 1)});
+                return new ByteRange(prefix, prefix.substring(0, i).concat(next));
+            }
+        }
+        return new ByteRange(prefix, ByteString.EMPTY);
+    }
+
+    /** Converts the API's {@code key} and {@code range_end} to a range. */
+    public static ByteRange of(ByteString key, ByteString rangeEnd) {
+        if (rangeEnd.isEmpty()) {
+            return only(key);
+        }
+        return new ByteRange(
+                key.equals(ZERO) ? ByteString.EMPTY : key, rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
+    }
+
+    /** One key. */
+    public static ByteRange only(ByteString key) {
+        return new ByteRange(key, after(key));
+    }
+
+    /** Returns the smallest key greater than the given one. */
+    public static ByteString after(ByteString key) {
+        return key.concat(ZERO);
+    }
+
+    /** Returns the lower bound as the API encodes it. */
+    public ByteString key() {
+        return from.isEmpty() ? ZERO : from;
+    }
+
+    /** Returns the upper bound as the API encodes it. */
+    public ByteString rangeEnd() {
+        return end.isEmpty() ? ZERO : end;
+    }
+
+    public boolean has(ByteString key) {
+        return ORDER.compare(key, from) >= 0 && (end.isEmpty() || ORDER.compare(key, end) < 0);
+    }
+
+    /** Returns a range with the same end and the given start. */
+    public ByteRange startingAt(ByteString key) {
+        return new ByteRange(key, end);
+    }
+
+    /** Narrows this range to the common prefix of two of its keys. */
+    public ByteRange around(ByteString first, ByteString second) {
+        int mismatch = Arrays.mismatch(first.toByteArray(), second.toByteArray());
+        return and(below(mismatch < 0 ? first : first.substring(0, mismatch))).orElse(this);
+    }
+
+    /** Whether the given range, which must not start earlier, overlaps or adjoins this one. */
+    boolean touches(ByteRange later) {
+        return end.isEmpty() || ORDER.compare(later.from, end) <= 0;
+    }
+
+    /** Returns the union with an overlapping or adjoining range. */
+    ByteRange with(ByteRange later) {
+        boolean isLonger = !end.isEmpty() && (later.end.isEmpty() || ORDER.compare(later.end, end) > 0);
+        return isLonger ? new ByteRange(from, later.end) : this;
+    }
+
+    /** Returns the gaps that the given sorted, disjoint parts leave in this range. */
+    public List<KeyRange> without(List<ByteRange> parts) {
+        List<KeyRange> gaps = new ArrayList<>();
+        ByteString next = from;
+        for (ByteRange part : parts) {
+            if (!part.from.equals(next)) {
+                gaps.add(new KeyRange(Pairs.bytes(next), Pairs.bytes(part.from)));
+            }
+            next = part.end;
+        }
+        if (parts.isEmpty() || !next.equals(end)) {
+            gaps.add(new KeyRange(Pairs.bytes(next), Pairs.bytes(end)));
+        }
+        return gaps;
+    }
+
+    /** The keys in both ranges. */
+    public Optional<ByteRange> and(ByteRange other) {
+        ByteString first = ORDER.compare(from, other.from) >= 0 ? from : other.from;
+        ByteString last =
+                end.isEmpty() || (!other.end.isEmpty() && ORDER.compare(other.end, end) < 0) ? other.end : end;
+        boolean isEmpty = !last.isEmpty() && ORDER.compare(first, last) >= 0;
+        return isEmpty ? Optional.empty() : Optional.of(new ByteRange(first, last));
+    }
+}

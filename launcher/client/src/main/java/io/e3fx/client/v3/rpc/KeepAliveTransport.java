@@ -1,0 +1,80 @@
+package io.e3fx.client.v3.rpc;
+
+import java.time.Duration;
+import org.eclipse.jetty.client.Connection;
+import org.eclipse.jetty.client.Destination;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.http2.api.Session;
+import org.eclipse.jetty.http2.client.HTTP2Client;
+import org.eclipse.jetty.http2.client.transport.HttpClientTransportOverHTTP2;
+import org.eclipse.jetty.http2.frames.PingFrame;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * HTTP/2 with gRPC's keepalive: a connection that waits for a silent server sends a PING, and closes if that gets no
+ * response either. A quiet watch stays open, and a connection that a firewall has dropped is noticed.
+ */
+final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
+
+    /** The intervals of silence that close a connection. A PING is sent after each of the earlier ones. */
+    private static final int SILENT_INTERVALS = 3;
+
+    private final Duration idleTimeout;
+
+    /** etcd closes connections that ping more often than every 5 s, so the timeout should be at least 15 s. */
+    KeepAliveTransport(HTTP2Client client, Duration idleTimeout) {
+        super(client);
+        this.idleTimeout = idleTimeout;
+    }
+
+    @Override
+    protected Connection newConnection(Destination destination, Session session, HTTP2Connection connection) {
+        Connection pooled = super.newConnection(destination, session, connection);
+        new Check(pooled, session, connection).schedule();
+        return pooled;
+    }
+
+    /** Checks one connection once per interval. */
+    private final class Check implements Runnable {
+        private final Connection pooled;
+        private final Session session;
+        private final HTTP2Connection connection;
+        private long bytesIn;
+        private long bytesOut;
+        private int silentIntervals;
+
+        Check(Connection pooled, Session session, HTTP2Connection connection) {
+            this.pooled = pooled;
+            this.session = session;
+            this.connection = connection;
+        }
+
+        void schedule() {
+            getHttpClient().getScheduler().schedule(this, idleTimeout.dividedBy(SILENT_INTERVALS));
+        }
+
+        /** A request such as Defragment has a longer timeout of its own, because the server may stall. */
+        private boolean hasLongRunningRequest() {
+            return session.getStreams().stream().anyMatch(stream -> stream.getIdleTimeout() > idleTimeout.toMillis());
+        }
+
+        @Override
+        public void run() {
+            // Requests that timed out have left no stream, but they were written.
+            boolean isWaiting = !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
+            silentIntervals = isWaiting && connection.getBytesIn() == bytesIn ? silentIntervals + 1 : 0;
+            bytesIn = connection.getBytesIn();
+            bytesOut = connection.getBytesOut();
+            if (silentIntervals >= SILENT_INTERVALS && !hasLongRunningRequest()) {
+                // Leaves the pool before its requests fail, so that a retry gets a new connection.
+                pooled.close();
+                connection.getEndPoint().close();
+            } else if (connection.getEndPoint().isOpen()) {
+                if (silentIntervals > 0) {
+                    session.ping(new PingFrame(false), Callback.NOOP);
+                }
+                schedule();
+            }
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.e3fx.client.v3.rpc;
+
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.messages.AuthenticateRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Obtains and caches the user's auth token. Thread-safe. */
+final class Login {
+    /** Limits the logins that timeouts cause: each costs the cluster a password hash. */
+    private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofSeconds(30);
+
+    private final Optional<Credentials> user;
+    private final V3Transport transport;
+    private final Scheduler clock;
+
+    /** Not a monitor, so that a request that waits for the login of another can be cancelled. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private Optional<String> token = Optional.empty();
+    private boolean isNeeded = true;
+    private Optional<GrpcException> rejection = Optional.empty();
+    private long nextRenewalNanos;
+
+    Login(Optional<Credentials> user, V3Transport transport, Scheduler clock) {
+        this.clock = clock;
+        this.nextRenewalNanos = clock.nanoTime();
+        this.user = user;
+        this.transport = transport;
+    }
+
+    /** The token of the user; absent while authentication is disabled. A rejected password is never sent again. */
+    Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (rejection.isPresent()) {
+                throw rejection.get();
+            }
+            if (token.isEmpty() && user.isPresent() && isNeeded) {
+                authenticate(endpoint, user.get());
+            }
+            return token;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Logs in again after a request timed out. A cluster that was restored from an older snapshot does not reject a
+     * token: it waits for the Raft index in it. The token is kept if the login fails, as it does without a quorum.
+     */
+    void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (token.isPresent()
+                    && user.isPresent()
+                    && rejection.isEmpty()
+                    && clock.nanoTime() - nextRenewalNanos >= 0) {
+                nextRenewalNanos = clock.nanoTime() + MIN_RENEWAL_INTERVAL.toNanos();
+                authenticate(endpoint, user.get());
+            }
+        } catch (IOException | GrpcException _) {
+            // The caller reports the timeout.
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void authenticate(Endpoint endpoint, Credentials credentials)
+            throws IOException, GrpcException, InterruptedException {
+        AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                .setName(credentials.user())
+                .setPassword(credentials.password())
+                .build();
+        try {
+            token = Optional.of(transport
+                    .call(endpoint, V3Method.AUTHENTICATE, request, Optional.empty())
+                    .getToken());
+        } catch (GrpcException e) {
+            if (e.text().contains(EtcdError.AUTHENTICATION_FAILED)) {
+                rejection = Optional.of(e);
+            }
+            if (!e.text().contains("authentication is not enabled")) {
+                throw e;
+            }
+            token = Optional.empty();
+            isNeeded = false;
+        }
+    }
+
+    /** Tokens become invalid when they expire and when users or roles change. */
+    boolean isOutdated(GrpcException error) {
+        return user.isPresent()
+                && (error.status() == GrpcException.UNAUTHENTICATED
+                        || error.text().contains("revision of auth store is old")
+                        || error.text().contains("user name is empty"));
+    }
+
+    void forget() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            token = Optional.empty();
+            isNeeded = true;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

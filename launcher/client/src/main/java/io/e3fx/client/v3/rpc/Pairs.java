@@ -1,0 +1,93 @@
+package io.e3fx.client.v3.rpc;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.messages.KeyValue;
+import java.util.List;
+import java.util.Optional;
+
+/** Converts v3 key-values and events to the model that both APIs share. Stateless. */
+public final class Pairs {
+
+    private static final ByteString DIRECTORY_MARK = bytes(KeyNode.DIRECTORY_MARKER);
+
+    private Pairs() {}
+
+    public static ByteString bytes(Bytes bytes) {
+        return ByteString.copyFrom(bytes.toArray());
+    }
+
+    public static Bytes bytes(ByteString bytes) {
+        return Bytes.of(bytes.toByteArray());
+    }
+
+    /** Whether the key is a directory marker. */
+    public static boolean isDirectory(KeyValue pair) {
+        return pair.getValue().equals(DIRECTORY_MARK);
+    }
+
+    /** Converts a key with its value. A directory marker becomes a directory. */
+    public static KeyNode key(Key path, KeyValue pair) {
+        if (isDirectory(pair)) {
+            return directory(path, pair.getModRevision());
+        }
+        return withValue(path, pair);
+    }
+
+    /** Converts a key whose value was not requested. */
+    public static KeyNode withoutValue(Key path, KeyValue pair) {
+        return node(path, pair, Optional.empty());
+    }
+
+    private static KeyNode node(Key path, KeyValue pair, Optional<Bytes> value) {
+        return new KeyNode(
+                path,
+                value,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                pair.getModRevision(),
+                pair.getCreateRevision(),
+                pair.getLease(),
+                pair.getVersion());
+    }
+
+    /** A change of one key, without TTLs. */
+    public static Event event(Key path, io.e3fx.messages.Event event) {
+        KeyValue pair = event.getKv();
+        Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv())) : Optional.empty();
+        if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
+            return new Event(Action.DELETE, withoutValue(path, pair), before);
+        }
+        boolean isNew = pair.getCreateRevision() == pair.getModRevision();
+        return new Event(isNew ? Action.CREATE : Action.SET, key(path, pair), before);
+    }
+
+    /** The change of a key between two states, without TTLs. The mark of a directory is an ordinary key here. */
+    public static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
+        Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
+        if (after.isPresent()) {
+            return new Event(before.isPresent() ? Action.SET : Action.CREATE, withValue(path, after.get()), previous);
+        }
+        KeyValue gone = KeyValue.newBuilder()
+                .setModRevision(revision)
+                .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(0L))
+                .build();
+        return new Event(Action.DELETE, withoutValue(path, gone), previous);
+    }
+
+    /** A key with its value, even if that is a directory marker. */
+    public static KeyNode withValue(Key path, KeyValue pair) {
+        return node(path, pair, Optional.of(bytes(pair.getValue())));
+    }
+
+    /** Creates the node of a directory, which exists only while there are keys below it. */
+    public static KeyNode directory(Key path, long revision) {
+        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), revision, 0);
+    }
+}

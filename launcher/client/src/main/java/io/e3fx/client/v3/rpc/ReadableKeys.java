@@ -1,0 +1,167 @@
+package io.e3fx.client.v3.rpc;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.messages.AuthRoleGetRequest;
+import io.e3fx.messages.AuthRoleListRequest;
+import io.e3fx.messages.AuthUserGetRequest;
+import io.e3fx.messages.Permission;
+import io.e3fx.messages.RangeRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The keys that the user's roles grant. The readable ones are cached, because the cluster rejects a range as a whole if it
+ * includes any other key. Thread-safe.
+ */
+public final class ReadableKeys {
+
+    private static final List<ByteRange> ALL = List.of(ByteRange.ALL);
+
+    private volatile Optional<List<ByteRange>> readable = Optional.empty();
+
+    /**
+     * The result of the last {@link #refresh}. Kept separately because a new login silently replaces {@link #readable}.
+     */
+    private volatile Optional<List<ByteRange>> refreshed = Optional.empty();
+
+    /**
+     * Returns the sorted, disjoint ranges that the user may read. Without a user, assumes all keys and leaves
+     * enforcement to the cluster.
+     */
+    List<ByteRange> readable(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<List<ByteRange>> known = readable;
+        if (known.isEmpty()) {
+            List<ByteRange> ranges = read(calls);
+            readable = Optional.of(ranges);
+            return ranges;
+        }
+        return known.get();
+    }
+
+    /** Forgets the ranges, because users or roles were changed. */
+    void forget() {
+        readable = Optional.empty();
+    }
+
+    /** Reads the ranges again and returns whether they have changed since the last refresh. */
+    boolean refresh(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<List<ByteRange>> before = refreshed;
+        Optional<List<ByteRange>> now = Optional.of(read(calls));
+        readable = now;
+        refreshed = now;
+        return before.isPresent() && !before.equals(now);
+    }
+
+    private static List<ByteRange> read(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<String> user = calls.userName();
+        return user.isEmpty() || mayReadAll(calls) ? ALL : ofUser(user.get(), Permission.Type.READ, calls);
+    }
+
+    /** Reads the keys that the user may write; nothing is cached. */
+    public static WritableKeys writable(V3Calls calls) throws EtcdException, InterruptedException {
+        Optional<String> user = calls.userName();
+        return user.isEmpty() || isUnrestricted(calls)
+                ? WritableKeys.ALL
+                : new Writable(ofUser(user.get(), Permission.Type.WRITE, calls));
+    }
+
+    private record Writable(List<ByteRange> ranges) implements WritableKeys {
+        @Override
+        public boolean contains(Key key) {
+            return ranges.stream().anyMatch(range -> range.has(Pairs.bytes(key.bytes())));
+        }
+
+        @Override
+        public boolean containsAnyIn(Key directory) {
+            ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+            return ranges.stream().anyMatch(range -> range.and(below).isPresent());
+        }
+    }
+
+    /** Roles can be listed by root, and by everybody while auth is disabled. */
+    private static boolean isUnrestricted(V3Calls calls) throws EtcdException, InterruptedException {
+        try {
+            var _ = calls.call(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance());
+            return true;
+        } catch (RejectedException e) {
+            return !e.is(Reason.PERMISSION_DENIED);
+        }
+    }
+
+    /**
+     * etcd checks the permission before the revision, so a range at a future revision reads nothing. Reading a user or a
+     * role would write to the Raft log, and would ignore that auth may be disabled.
+     */
+    private static boolean mayReadAll(V3Calls calls) throws EtcdException, InterruptedException {
+        RangeRequest probe = RangeRequest.newBuilder()
+                .setKey(ByteRange.ALL.key())
+                .setRangeEnd(ByteRange.ALL.rangeEnd())
+                .setRevision(Long.MAX_VALUE)
+                .setSerializable(true)
+                .setLimit(1)
+                .build();
+        try {
+            var _ = calls.call(V3Method.RANGE, probe);
+            return true;
+        } catch (RejectedException e) {
+            return !e.is(Reason.PERMISSION_DENIED);
+        }
+    }
+
+    private static List<ByteRange> ofUser(String name, Permission.Type type, V3Calls calls)
+            throws EtcdException, InterruptedException {
+        List<String> roles;
+        try {
+            roles = calls.call(
+                            V3Method.USER,
+                            AuthUserGetRequest.newBuilder().setName(name).build())
+                    .value()
+                    .getRolesList();
+        } catch (RejectedException e) {
+            // A certificate may name no user; then the cluster rejects each request itself.
+            if (calls.credentials().isEmpty()) {
+                return ALL;
+            }
+            throw e;
+        }
+        if (roles.contains("root")) {
+            return ALL;
+        }
+        List<ByteRange> ranges = new ArrayList<>();
+        for (String role : roles) {
+            calls
+                    .call(
+                            V3Method.ROLE,
+                            AuthRoleGetRequest.newBuilder().setRole(role).build())
+                    .value()
+                    .getPermList()
+                    .stream()
+                    .filter(permission -> permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
+                    .map(permission -> ByteRange.of(permission.getKey(), permission.getRangeEnd()))
+                    .forEach(ranges::add);
+        }
+        return merged(ranges);
+    }
+
+    /** The ranges without overlaps, so that no key is read twice. */
+    private static List<ByteRange> merged(List<ByteRange> ranges) {
+        List<ByteRange> merged = new ArrayList<>();
+        for (ByteRange next : ranges.stream()
+                .sorted(Comparator.comparing(ByteRange::from, ByteRange.ORDER))
+                .toList()) {
+            Optional<ByteRange> last = merged.isEmpty() ? Optional.empty() : Optional.of(merged.getLast());
+            if (last.isPresent() && last.get().touches(next)) {
+                merged.set(merged.size() - 1, last.get().with(next));
+            } else {
+                merged.add(next);
+            }
+        }
+        return merged;
+    }
+}

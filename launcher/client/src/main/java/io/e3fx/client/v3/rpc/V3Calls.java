@@ -1,0 +1,326 @@
+package io.e3fx.client.v3.rpc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.Key;
+import io.e3fx.client.transport.NoResponseException;
+import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.OtherClusterException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.TxnRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Calls v3 methods as the configured user, trying the endpoints in turn ({@link EndpointRotation}). If the connection
+ * is pinned to a cluster ({@link ClusterIdentity}), ignores responses from other clusters and sends writes only to
+ * recently verified members. Thread-safe.
+ */
+public final class V3Calls {
+
+    /** Part of the error with which a learner rejects most requests. */
+    public static final String LEARNER = "rpc not supported for learner";
+
+    private final V3Transport transport;
+    private final ClientOptions options;
+    private final EndpointRotation rotation;
+    private final Login login;
+    private final ReadableKeys readableKeys;
+    private final long pinnedRevision;
+    private final boolean isSerializable;
+
+    public V3Calls(List<Endpoint> endpoints, ClientOptions options) {
+        this(endpoints, options, new GrpcTransport(options));
+    }
+
+    public V3Calls(List<Endpoint> endpoints, ClientOptions options, V3Transport transport) {
+        this(
+                endpoints,
+                options,
+                transport,
+                new Login(options.credentials(), transport, options.scheduler()),
+                new ReadableKeys());
+    }
+
+    private V3Calls(
+            List<Endpoint> endpoints,
+            ClientOptions options,
+            V3Transport transport,
+            Login login,
+            ReadableKeys readableKeys) {
+        this.transport = transport;
+        this.options = options;
+        this.rotation = new EndpointRotation(endpoints, options.writing());
+        this.login = login;
+        this.readableKeys = readableKeys;
+        this.pinnedRevision = 0;
+        this.isSerializable = false;
+    }
+
+    private V3Calls(V3Calls origin, V3Transport transport, long pinnedRevision, boolean isSerializable) {
+        this.transport = transport;
+        this.options = origin.options;
+        this.rotation = origin.rotation;
+        this.login = origin.login;
+        this.readableKeys = origin.readableKeys;
+        this.pinnedRevision = pinnedRevision;
+        this.isSerializable = isSerializable;
+    }
+
+    /** Returns a view that reads at the given revision and rejects writes. */
+    public V3Calls at(long revision) {
+        if (revision < 1) {
+            throw new IllegalArgumentException("the revision must be at least 1: " + revision);
+        }
+        return new V3Calls(this, transport, revision, isSerializable);
+    }
+
+    /** The same as {@link #at}, but ranges are read from a member's own store, without a quorum. */
+    public V3Calls serializableAt(long revision) {
+        return new V3Calls(this, transport, revision, true).at(revision);
+    }
+
+    /** The revision at which keys must be read; 0: the current one. */
+    public long pinnedRevision() {
+        return pinnedRevision;
+    }
+
+    /** Returns a view with a lower response size limit, for range requests that may be too large. */
+    public V3Calls withMaxReplyBytes(long maxBytes) {
+        return new V3Calls(this, transport.withMaxReplyBytes(maxBytes), pinnedRevision, isSerializable);
+    }
+
+    /** Returns a view that calls only the given member. */
+    public V3Calls via(Endpoint endpoint) {
+        V3Calls member = new V3Calls(List.of(endpoint), options, transport, login, readableKeys);
+        return new V3Calls(member, transport, pinnedRevision, isSerializable);
+    }
+
+    /** Returns a view of one member with long timeouts, for operations on its whole database. */
+    public V3Calls withLongTimeouts(Endpoint member) {
+        return new V3Calls(List.of(member), options, transport.withLongTimeouts(), login, readableKeys);
+    }
+
+    public Scheduler scheduler() {
+        return options.scheduler();
+    }
+
+    public EndpointRotation rotation() {
+        return rotation;
+    }
+
+    /** The separator of names in keys. */
+    public char separator() {
+        return options.separator();
+    }
+
+    /** Converts raw bytes to a key with this connection's separator. */
+    public Key path(ByteString key) {
+        return Key.of(Pairs.bytes(key), options.separator());
+    }
+
+    public Optional<Credentials> credentials() {
+        return options.credentials();
+    }
+
+    /** Calls a unary method. */
+    public <A extends Message> Reply<A> call(V3Method<A> rpc, Message query)
+            throws EtcdException, InterruptedException {
+        if (pinnedRevision > 0 && !rpc.isRead()) {
+            throw GrpcErrors.rejectedWithMessage(
+                    "revision " + pinnedRevision + " is read-only",
+                    rotation.endpoints().getFirst());
+        }
+        Message request = isSerializable ? serializable(query) : query;
+        return rotation.execute(rpc.isRead(), endpoint -> {
+            if (!rpc.isRead()) {
+                confirm(endpoint);
+            }
+            return at(endpoint, rpc, request);
+        });
+    }
+
+    /** A transaction is serializable if all its ranges are. */
+    private static Message serializable(Message request) {
+        if (request instanceof TxnRequest txn) {
+            TxnRequest.Builder ranges = txn.toBuilder();
+            ranges.getSuccessBuilderList()
+                    .forEach(op -> op.getRequestRangeBuilder().setSerializable(true));
+            return ranges.build();
+        }
+        return request instanceof RangeRequest range
+                ? range.toBuilder().setSerializable(true).build()
+                : request;
+    }
+
+    /** Opens a streaming call. The caller closes it. */
+    public <A extends Message> Opened<A> open(V3Method<A> rpc, List<? extends Message> requests)
+            throws EtcdException, InterruptedException {
+        return rotation.execute(
+                rpc.isRead(),
+                endpoint -> asUser(endpoint, rpc, token -> {
+                    V3Transport.Responses<A> response = transport.open(endpoint, rpc, requests, token);
+                    A first = response.next().orElseThrow(() -> new IOException("the response is empty"));
+                    return new Opened<>(response, reply(endpoint, rpc, first));
+                }));
+    }
+
+    /** Opens a streaming call with one request and waits for the first response; the caller closes it. */
+    public <A extends Message> V3Stream<A> stream(V3Method<A> rpc, Message request)
+            throws EtcdException, InterruptedException {
+        return new V3Stream<>(rpc, open(rpc, List.of(request)));
+    }
+
+    /** Logs in now, which otherwise the first call does. Does nothing without credentials. */
+    public void logIn() throws EtcdException, InterruptedException {
+        var _ = rotation.execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
+    }
+
+    /** A stream, and its first message. */
+    public record Opened<A extends Message>(V3Transport.Responses<A> response, Reply<A> first) {}
+
+    private <A extends Message> Reply<A> at(Endpoint endpoint, V3Method<A> rpc, Message query)
+            throws IOException, EtcdException, InterruptedException {
+        long newestIndex = options.cluster().map(ClusterIdentity::newestIndex).orElse(0L);
+        boolean isNew = query instanceof RangeRequest range && !range.getSerializable();
+        return asUser(endpoint, rpc, token -> {
+            A response = transport.call(endpoint, rpc, query, token);
+            Reply<A> reply = reply(endpoint, rpc, response);
+            check(reply, isNew ? newestIndex : 0);
+            return reply;
+        });
+    }
+
+    private interface Call<T> {
+        T run(Optional<String> token) throws IOException, GrpcException, InterruptedException;
+    }
+
+    /** Calls with a token; renews an outdated one once. */
+    private <T> T asUser(Endpoint endpoint, V3Method<?> rpc, Call<T> call)
+            throws IOException, EtcdException, InterruptedException {
+        try {
+            try {
+                return call.run(login.token(endpoint));
+            } catch (GrpcException rejection) {
+                if (!login.isOutdated(rejection)) {
+                    throw rejection;
+                }
+                login.forget();
+                readableKeys.forget();
+                return call.run(login.token(endpoint));
+            }
+        } catch (GrpcException rejection) {
+            // A learner rejects a request before it looks at it: with status 14, since etcd 3.6 with 9.
+            if (rejection.text().contains(LEARNER)) {
+                throw new NotSentException(rejection.text(), rejection);
+            }
+            throw GrpcErrors.of(endpoint, rpc, rejection);
+        } catch (OtherClusterException e) {
+            throw e;
+        } catch (IOException e) {
+            options.cluster().ifPresent(ours -> ours.lost(endpoint));
+            if (e instanceof NoResponseException) {
+                login.renewAfterTimeout(endpoint);
+            }
+            throw e;
+        }
+    }
+
+    private static <A extends Message> Reply<A> reply(Endpoint endpoint, V3Method<A> rpc, A response) {
+        ResponseHeader header = rpc.header().apply(response);
+        return new Reply<>(
+                response,
+                positive(header.getRevision()),
+                OptionalLong.empty(),
+                positive(header.getRaftTerm()),
+                // Not every response has a header.
+                Optional.of(header.getClusterId()).filter(id -> id != 0).map(Long::toHexString),
+                endpoint);
+    }
+
+    private static OptionalLong positive(long number) {
+        return number > 0 ? OptionalLong.of(number) : OptionalLong.empty();
+    }
+
+    private void check(Reply<?> reply, long minIndex) throws OtherClusterException {
+        if (options.cluster().isPresent()) {
+            options.cluster().get().recordResponse(reply.endpoint(), reply.clusterId(), reply.etcdIndex(), minIndex);
+        }
+    }
+
+    /**
+     * Verifies before a write that the endpoint belongs to this cluster, since a new connection may reach another
+     * server.
+     */
+    private void confirm(Endpoint endpoint) throws NotSentException, EtcdException, InterruptedException {
+        Optional<ClusterIdentity> cluster = options.cluster();
+        if (cluster.isEmpty() || cluster.get().isVerified(endpoint)) {
+            return;
+        }
+        try {
+            var _ = at(endpoint, V3Method.RANGE, query());
+            cluster.get().confirmed(endpoint);
+        } catch (NotSentException e) {
+            throw e;
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw EndpointRotation.interruption(e);
+            }
+            throw new NotSentException(FailureText.of(e), e);
+        }
+    }
+
+    /**
+     * Builds a cheap quorum check: a linearizable, keys-only read of one key that the user may read and that need not
+     * exist.
+     */
+    public RangeRequest query() throws EtcdException, InterruptedException {
+        ByteRange first = readableKeys.readable(this).stream().findFirst().orElse(ByteRange.ALL);
+        return RangeRequest.newBuilder()
+                .setKey(first.key())
+                .setKeysOnly(true)
+                .setRevision(pinnedRevision)
+                .build();
+    }
+
+    /** Reads the current revision. This also verifies the member, so a write that follows needs no separate check. */
+    public long currentRevision() throws EtcdException, InterruptedException {
+        Reply<?> reply = call(V3Method.RANGE, query());
+        options.cluster().ifPresent(cluster -> cluster.confirmed(reply.endpoint()));
+        return reply.etcdIndex().orElse(0);
+    }
+
+    /** The parts of a range that the user may read. */
+    public List<ByteRange> readableOf(ByteRange range) throws EtcdException, InterruptedException {
+        return readableKeys.readable(this).stream()
+                .flatMap(permitted -> permitted.and(range).stream())
+                .toList();
+    }
+
+    /** Reads the user's permissions again and returns whether the readable keys have changed. */
+    public boolean refreshPermissions() throws EtcdException, InterruptedException {
+        // Reading a user or a role requires a quorum.
+        return !isSerializable && readableKeys.refresh(this);
+    }
+
+    /** The user that the cluster sees: that of the credentials, or else that of the client certificate. */
+    Optional<String> userName() {
+        return options.credentials().map(Credentials::user).or(options::certificateUser);
+    }
+
+    public void close() {
+        transport.close();
+    }
+}

@@ -1,0 +1,45 @@
+package io.e3fx.client.v3.rpc;
+
+import com.google.protobuf.Message;
+import io.e3fx.client.transport.Endpoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Delivers v3 calls to a member or to a snapshot file. Thread-safe. */
+public interface V3Transport extends AutoCloseable {
+
+    /** The responses of a call. */
+    interface Responses<A extends Message> extends AutoCloseable {
+        /** Waits for the next message, on one thread at a time; absent at the end. */
+        Optional<A> next() throws IOException, GrpcException;
+
+        /** Sends another message on a bidirectional stream, from any thread. {@link #next} reports a failure. */
+        void send(Message message);
+
+        boolean isClosed();
+
+        /** Cancels the call. May be called by any thread. */
+        @Override
+        void close();
+    }
+
+    /** Calls a unary method. */
+    <A extends Message> A call(Endpoint endpoint, V3Method<A> rpc, Message request, Optional<String> token)
+            throws IOException, GrpcException, InterruptedException;
+
+    /** Opens a streaming call. */
+    <A extends Message> Responses<A> open(
+            Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
+            throws IOException, InterruptedException;
+
+    /** Returns a transport with long timeouts, for slow calls with a single request. */
+    V3Transport withLongTimeouts();
+
+    /** Returns a transport with a lower response size limit, for unary calls. */
+    V3Transport withMaxReplyBytes(long maxBytes);
+
+    /** Cancels all calls. */
+    @Override
+    void close();
+}

@@ -1,5 +1,0 @@
-/** Opens a client of either API. */
-@NullMarked
-package io.e3fx.launcher.client.connect;
-
-import org.jspecify.annotations.NullMarked;

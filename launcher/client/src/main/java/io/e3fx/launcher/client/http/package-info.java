@@ -1,5 +1,0 @@
-/** The HTTP/1.1 transport and JSON response parsing, also used for the v3 JSON gateway. */
-@NullMarked
-package io.e3fx.launcher.client.http;
-
-import org.jspecify.annotations.NullMarked;

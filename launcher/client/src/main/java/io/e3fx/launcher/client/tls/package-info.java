@@ -1,5 +1,0 @@
-/** Loads TLS certificates and keys from files. */
-@NullMarked
-package io.e3fx.launcher.client.tls;
-
-import org.jspecify.annotations.NullMarked;

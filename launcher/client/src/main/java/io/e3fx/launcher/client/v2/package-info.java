@@ -1,5 +1,0 @@
-/** A client of etcd's v2 API. */
-@NullMarked
-package io.e3fx.launcher.client.v2;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A client of etcd's v3 API that presents the keys as a tree. */
-@NullMarked
-package io.e3fx.launcher.client.v3;
-
-import org.jspecify.annotations.NullMarked;

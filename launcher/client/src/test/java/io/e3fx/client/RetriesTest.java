@@ -1,0 +1,103 @@
+package io.e3fx.client;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.client.EtcdException.Reason;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A write is applied at most once, and is never reported as failed while it may have been applied. */
+@Timeout(30)
+class RetriesTest {
+
+    private static final Endpoint MEMBER = Endpoint.parse("http://127.0.0.1:1");
+    private static final Retries TASK = Retries.forTask(Scheduler.SYSTEM, () -> false);
+    private static final EtcdException LOST = new OutcomeUnknownException(MEMBER, error("request timed out"));
+    private static final EtcdException UNSENT = new UnavailableException(
+            List.of(new Attempt(MEMBER, Attempt.Kind.NO_QUORUM, "election", OptionalInt.empty())), new IOException());
+    private static final EtcdException REJECTED = new RejectedException(error("key exists"), MEMBER);
+    private static final String APPLIED = "applied";
+    private static final String FOUND = "found";
+    private static final String NOT_FOUND = "not found";
+    private static final String CONFLICT = "conflict";
+
+    @Test
+    void anAppliedWriteIsNotRepeated() throws Exception {
+        assertThat(write(TASK, true, LOST, UNSENT, FOUND)).isEqualTo(FOUND);
+    }
+
+    @Test
+    void aWriteThatWasNotAppliedIsSentAgain() throws Exception {
+        assertThat(write(Retries.brief(Scheduler.SYSTEM), true, LOST, NOT_FOUND, UNSENT, APPLIED))
+                .isEqualTo(APPLIED);
+    }
+
+    @Test
+    void reportsSuccessWhenDelayedWriteOvertakesRetry() throws Exception {
+        assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, FOUND)).isEqualTo(FOUND);
+        assertThat(write(TASK, true, LOST, NOT_FOUND, REJECTED, FOUND)).isEqualTo(FOUND);
+    }
+
+    @Test
+    void reportsConflictWithAnotherClient() throws Exception {
+        assertThat(write(TASK, true, CONFLICT)).isEqualTo(CONFLICT);
+        assertThat(write(TASK, true, LOST, NOT_FOUND, CONFLICT, NOT_FOUND)).isEqualTo(CONFLICT);
+        assertThatThrownBy(() -> write(TASK, true, REJECTED)).isSameAs(REJECTED);
+    }
+
+    @Test
+    void onlyATaskThatIsNotCancelledWaitsForAQuorum() throws Exception {
+        assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
+        assertThatThrownBy(() -> write(Retries.brief(Scheduler.SYSTEM), true, UNSENT))
+                .isSameAs(UNSENT);
+        assertThatThrownBy(() -> write(Retries.forTask(Scheduler.SYSTEM, () -> true), true, UNSENT))
+                .isSameAs(UNSENT);
+    }
+
+    @Test
+    void anUnguardedWriteIsNotRepeated() {
+        assertThatThrownBy(() -> write(TASK, false, LOST, NOT_FOUND)).isSameAs(LOST);
+    }
+
+    @Test
+    void theOutcomeStaysUnknownIfItCannotBeRead() {
+        assertThatThrownBy(() -> write(TASK, true, LOST, NOT_FOUND, CONFLICT, REJECTED))
+                .isSameAs(LOST);
+    }
+
+    @Test
+    void aWriteThatExceedsTheQuotaMayHaveBeenApplied() throws Exception {
+        EtcdException noSpace = new RejectedException(
+                EtcdError.of(Reason.NO_SPACE, 429, "etcdserver: mvcc: database space exceeded"), MEMBER);
+
+        assertThat(write(TASK, true, noSpace, FOUND)).isEqualTo(FOUND);
+        assertThatThrownBy(() -> write(TASK, true, noSpace, NOT_FOUND)).isSameAs(noSpace);
+    }
+
+    /** Runs a write whose attempts and lookups take their results from the script. Any further call fails the test. */
+    private static String write(Retries retries, boolean isGuarded, Object... script) throws Exception {
+        Deque<Object> results = new ArrayDeque<>(List.of(script));
+        Retries.Call<String> next = () -> {
+            Object result = results.removeFirst();
+            if (result instanceof EtcdException failure) {
+                throw failure;
+            }
+            return (String) result;
+        };
+        return retries.write(
+                next, APPLIED::equals, () -> Optional.of(next.call()).filter(FOUND::equals), isGuarded);
+    }
+
+    private static EtcdError error(String message) {
+        return EtcdError.of(Reason.REJECTED, 500, message);
+    }
+}

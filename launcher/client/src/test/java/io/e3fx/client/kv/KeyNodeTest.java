@@ -1,0 +1,34 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KeyNodeTest {
+
+    /** The v2 API omits a TTL of 0, and reports a negative one until a leader deletes the key. */
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(longs = {1, 0, -2})
+    void aKeyThatIsAboutToExpireHasOneSecondLeft(@Nullable Long ttlSeconds) {
+        KeyNode node = new KeyNode(
+                Key.of("/a"),
+                Optional.of(Bytes.of("v")),
+                false,
+                Optional.of(Instant.EPOCH),
+                Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),
+                List.of(),
+                1,
+                1);
+        assertThat(node.sameTtl()).isEqualTo(new Ttl.Seconds(1));
+    }
+}

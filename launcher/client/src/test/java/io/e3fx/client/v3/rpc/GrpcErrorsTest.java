@@ -1,0 +1,27 @@
+package io.e3fx.client.v3.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.RejectedException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GrpcErrorsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, context canceled, true",
+        "2, context deadline exceeded, true",
+        "13, stream terminated, true",
+        "14, etcdserver: request timed out, true",
+        "2, auth: permission denied, false",
+        "5, etcdserver: requested lease not found, false"
+    })
+    void onlyAClearRejectionMeansThatATransactionWasNotApplied(int status, String text, boolean isUnknown)
+            throws Exception {
+        assertThat(GrpcErrors.of(Endpoint.parse("127.0.0.1:2379"), V3Method.TXN, new GrpcException(status, text)))
+                .isInstanceOf(isUnknown ? OutcomeUnknownException.class : RejectedException.class);
+    }
+}

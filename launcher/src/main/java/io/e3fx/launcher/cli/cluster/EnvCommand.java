@@ -1,0 +1,132 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cli.command.ClusterArgument;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code e3fx env}: prints shell commands that point clients at a cluster. */
+@Command(
+        name = "env",
+        description = {
+            "Print shell commands that set a cluster's environment variables.",
+            "etcdctl, 'e3fx etcdctl' and the other e3fx commands read these variables."
+        },
+        exitCodeListHeading = "%nExit statuses:%n",
+        exitCodeList = {"0:done", "1:the cluster does not exist", "2:invalid arguments", "3:the cluster is not running"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  eval \"$(e3fx env demo --api 3)\"",
+            "  eval \"$(e3fx env --unset)\"",
+            "  e3fx env --shell fish | source",
+            "  e3fx env --shell powershell | Out-String | Invoke-Expression"
+        })
+public final class EnvCommand implements Callable<Integer> {
+
+    private static final List<String> VARIABLES =
+            List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
+
+    private enum Shell {
+        SH,
+        FISH,
+        POWERSHELL
+    }
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Option(
+            names = {"-s", "--shell"},
+            paramLabel = "SHELL",
+            description = "sh, fish or powershell (default: detected from $SHELL).")
+    private Optional<Shell> shell = Optional.empty();
+
+    @Option(
+            names = {"-u", "--unset"},
+            description = "Unset the variables instead.")
+    private boolean unset;
+
+    @Option(names = "--api", paramLabel = "VERSION", description = "The value of ETCDCTL_API: 2 or 3 (default: 2).")
+    private int api = 2;
+
+    public EnvCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, ClusterException {
+        if (api != 2 && api != 3) {
+            throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api);
+        }
+        Shell language = shell.orElseGet(this::detectShell);
+        if (unset) {
+            VARIABLES.forEach(name -> context.console().out().println(unset(language, name)));
+            return ExitCode.OK;
+        }
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
+        if (!status.isRunning()) {
+            throw CommandFailure.notRunning(known);
+        }
+        variables(known.name(), api, status.layout())
+                .forEach((name, value) -> context.console().out().println(set(language, name, value)));
+        return ExitCode.OK;
+    }
+
+    /** Returns the environment variables that point clients at the cluster. */
+    static SequencedMap<String, String> variables(String cluster, int api, ClusterLayout layout) {
+        SequencedMap<String, String> values = new LinkedHashMap<>();
+        values.put(VARIABLES.get(0), cluster);
+        values.put(VARIABLES.get(1), Integer.toString(api));
+        values.put(
+                VARIABLES.get(2),
+                layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+        return values;
+    }
+
+    private Shell detectShell() {
+        String program = context.environment().getOrDefault("SHELL", "").toLowerCase(Locale.ROOT);
+        if (program.endsWith("fish")) {
+            return Shell.FISH;
+        }
+        boolean isPowershell = program.endsWith("pwsh")
+                || (program.isEmpty() && context.environment().containsKey("PSModulePath"));
+        return isPowershell ? Shell.POWERSHELL : Shell.SH;
+    }
+
+    private static String set(Shell language, String name, String value) {
+        return switch (language) {
+            case SH -> "export " + name + "=" + Quoting.sh(value);
+            case FISH -> "set -gx " + name + " " + Quoting.fish(value);
+            case POWERSHELL -> "$Env:" + name + " = " + Quoting.powershell(value);
+        };
+    }
+
+    private static String unset(Shell language, String name) {
+        return switch (language) {
+            case SH -> "unset " + name;
+            case FISH -> "set -e " + name;
+            case POWERSHELL -> "Remove-Item -ErrorAction Ignore Env:" + name;
+        };
+    }
+}

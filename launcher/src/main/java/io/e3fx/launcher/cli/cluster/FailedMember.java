@@ -1,0 +1,73 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.Quorum;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes a member that crashed or failed to start, and how to recover it. */
+final class FailedMember {
+
+    private FailedMember() {}
+
+    /**
+     * Returns the failure, the path of the log and, if other members are running, the recovery commands.
+     *
+     * @param message the description of the failure
+     */
+    static List<String> lines(ClusterLayout cluster, MemberLayout member, String message, Quorum quorum) {
+        List<String> lines = new ArrayList<>();
+        lines.add(message);
+        lines.add("  log: " + member.logFile());
+        if (quorum.running() > 0) {
+            String again = "  '" + command("start", cluster, member) + "' retries";
+            lines.add(
+                    quorum.hasMajority()
+                            ? again
+                                    + "; '"
+                                    + command("wipe", cluster, member)
+                                    + "' deletes its data and resyncs it from the other members"
+                            : again);
+        }
+        return lines;
+    }
+
+    /** Describes all failed members of a cluster. */
+    static List<String> lines(ClusterStatus cluster) {
+        List<String> lines = new ArrayList<>();
+        for (ClusterStatus.ObservedMember status : cluster.members()) {
+            message(status)
+                    .ifPresent(line -> lines.addAll(lines(cluster.layout(), status.member(), line, cluster.quorum())));
+        }
+        return lines;
+    }
+
+    /** Returns one line per failed member, or an empty list if the cluster is not running. */
+    static List<String> failureLines(ClusterStatus cluster) {
+        return cluster.isRunning()
+                ? cluster.members().stream()
+                        .flatMap(status -> message(status).stream())
+                        .toList()
+                : List.of();
+    }
+
+    /** Describes the member's failure, if any. Empty for a killed member, whose state needs no explanation. */
+    private static Optional<String> message(ClusterStatus.ObservedMember status) {
+        return status.state() instanceof ProcessState.Failed died
+                        && died.failureMessage().isPresent()
+                ? Optional.of(died.message(status.member().name()))
+                : Optional.empty();
+    }
+
+    private static String command(String verb, ClusterLayout cluster, MemberLayout member) {
+        String name = String.valueOf(cluster.folder().getFileName());
+        String where = name.equals(ClusterName.DEFAULT) ? "" : "-c " + name + " ";
+        return "e3fx " + verb + " " + where + member.name();
+    }
+}

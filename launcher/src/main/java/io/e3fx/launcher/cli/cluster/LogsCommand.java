@@ -1,0 +1,96 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cli.command.ClusterOption;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.logs.LogTail;
+import io.e3fx.launcher.cluster.logs.MergedLogs;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code e3fx logs}: prints the members' logs in chronological order. */
+@Command(
+        name = "logs",
+        description = "Show the last lines of the members' logs in chronological order.",
+        footer = {
+            "",
+            "Each line starts with the member's name, unless only one member is shown.",
+            "",
+            "Examples:",
+            "  e3fx logs",
+            "  e3fx logs -f etcd1 etcd2",
+            "  e3fx logs -n 500 etcd3"
+        })
+public final class LogsCommand implements Callable<Integer> {
+
+    /** Short enough for new lines to appear without a noticeable delay. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private static final List<AnsiColours.Tone> TONES = List.of(
+            AnsiColours.Tone.CYAN,
+            AnsiColours.Tone.WARNING,
+            AnsiColours.Tone.GOOD,
+            AnsiColours.Tone.MAGENTA,
+            AnsiColours.Tone.BLUE);
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Follow the logs until Ctrl+C.")
+    private boolean follow;
+
+    @Option(
+            names = {"-n", "--lines"},
+            paramLabel = "N",
+            defaultValue = "50",
+            description = "Number of lines per member (default: 50).")
+    private int count;
+
+    @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Show only these members.")
+    private List<String> members = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public LogsCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        if (count < 0) {
+            throw new ParameterException(spec.commandLine(), "--lines must be 0 or more");
+        }
+        ClusterStatus status = context.existing(cluster.name()).readStatus();
+        MergedLogs logs = new MergedLogs(
+                MemberNames.allOr(status, members).stream()
+                        .map(each -> new LogTail(each.member()))
+                        .toList(),
+                (position, prefix) -> context.colours().paint(TONES.get(position % TONES.size()), prefix));
+        logs.last(count).forEach(context.console().out()::println);
+        while (follow && !context.console().isOutputClosed()) {
+            Thread.sleep(POLL_INTERVAL);
+            logs.next().forEach(context.console().out()::println);
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,151 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.cli.terminal.Table;
+import io.e3fx.launcher.cli.terminal.Table.Cell;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.text.Sizes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code e3fx ls}: lists all local clusters. */
+@Command(
+        name = "ls",
+        description = "List all clusters, running or stopped.",
+        footer = {"", "Examples:", "  e3fx ls", "  e3fx ls --json"})
+public final class LsCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    public LsCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    /** One row of the listing. The status is empty if the cluster's file is corrupt. */
+    private record Line(KnownCluster known, Optional<ClusterStatus> status, long bytes) {
+
+        String state() {
+            if (status.isEmpty()) {
+                return "damaged";
+            }
+            if (!status.get().isRunning()) {
+                return "stopped";
+            }
+            return switch (status.get().ownership()) {
+                case OWNED -> "running";
+                case DETACHED -> "detached";
+                case NONE -> "ending";
+            };
+        }
+
+        /** How many members have a process, paused or not. */
+        Optional<Long> up() {
+            return status.map(cluster -> cluster.members().stream()
+                    .filter(member -> member.state().processId().isPresent())
+                    .count());
+        }
+
+        Optional<Long> members() {
+            return status.map(cluster -> (long) cluster.members().size());
+        }
+
+        /** Describes the crashed members of a running cluster. */
+        List<String> failures() {
+            return status.map(FailedMember::failureLines).orElse(List.of());
+        }
+    }
+
+    @Override
+    public Integer call() throws CommandFailure {
+        List<Line> lines = context.clusters().stream().map(LsCommand::line).toList();
+        if (json.isWanted()) {
+            context.print(
+                    List.of(JsonOption.text(lines.stream().map(LsCommand::json).toList())));
+        } else if (lines.isEmpty()) {
+            context.console().out().println("No clusters yet. Start one with 'e3fx up'.");
+        } else {
+            context.print(table(lines).lines(context.colours()));
+            for (Line line : lines) {
+                line.failures()
+                        .forEach(failure ->
+                                context.console().out().println(line.known().name() + ": " + failure));
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static Line line(KnownCluster known) {
+        try {
+            return new Line(known, Optional.of(known.readStatus()), known.sizeBytes());
+        } catch (ClusterException _) {
+            return new Line(known, Optional.empty(), known.sizeBytes());
+        }
+    }
+
+    private static Table table(List<Line> lines) {
+        Table table = new Table("Name", "State", "Up", "Client ports", "Data");
+        for (Line line : lines) {
+            table.row(List.of(
+                    Cell.of(line.known().name()),
+                    Cell.of(label(line.state()), tone(line.state())),
+                    Cell.of(line.up()
+                            .map(up -> up + " of " + line.members().orElseThrow())
+                            .orElse("")),
+                    Cell.of(ports(line)),
+                    Cell.of(Sizes.text(line.bytes()))));
+        }
+        return table;
+    }
+
+    private static String ports(Line line) {
+        return line.status().stream()
+                .flatMap(status -> status.layout().members().stream())
+                .map(member -> Integer.toString(member.ports().clientPort()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The text of a state in the table. Scripts depend on the JSON values, so those are never reworded. */
+    private static String label(String state) {
+        return switch (state) {
+            case "damaged" -> "corrupt";
+            case "ending" -> "stopping";
+            default -> state;
+        };
+    }
+
+    private static AnsiColours.Tone tone(String state) {
+        return switch (state) {
+            case "running", "detached" -> AnsiColours.Tone.GOOD;
+            case "damaged" -> AnsiColours.Tone.BAD;
+            case "ending" -> AnsiColours.Tone.WARNING;
+            default -> AnsiColours.Tone.FAINT;
+        };
+    }
+
+    private static JsonObject json(Line line) {
+        return JsonObject.EMPTY
+                .with("name", line.known().name())
+                .with("state", line.state())
+                .with("ownerPid", line.status().map(ClusterStatus::ownerPid))
+                .with("members", line.members())
+                .with("up", line.up())
+                .with("clientUrls", line.status().map(status -> status.layout().endpoints()))
+                .with("folder", line.known().folder())
+                .with("folderBytes", line.bytes())
+                .with("failures", line.failures().isEmpty() ? JsonObject.NULL : line.failures());
+    }
+}

@@ -1,0 +1,101 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.Key;
+import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.cluster.MemberPoller.Response;
+import io.e3fx.client.Reply;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.admin.MemberFaults;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.MemberAdmin;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What {@code ps} and {@code status} show of a member.
+ *
+ * @param isServing whether it is ready and has a leader
+ * @param response absent if it did not respond
+ */
+record MemberReport(
+        ClusterStatus.ObservedMember seen, boolean isServing, Optional<Response> response, Optional<MemberFaults> faults)
+        implements MemberPoller.Claim {
+
+    /** A healthy local member responds within milliseconds. */
+    private static final ClientLimits LIMITS =
+            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
+
+    /** Polls the running members concurrently; the result is in the order of the members. */
+    static List<MemberReport> of(ClusterStatus cluster) throws InterruptedException {
+        try (V2Client client = new V2Client(cluster.layout().endpoints(), LIMITS)) {
+            return FanOut.poll(Scheduler.SYSTEM, cluster.members(), seen -> of(seen, client));
+        }
+    }
+
+    private static MemberReport of(ClusterStatus.ObservedMember seen, V2Client client) throws InterruptedException {
+        if (!(seen.state() instanceof ProcessState.Up)) {
+            return new MemberReport(seen, false, Optional.empty(), Optional.empty());
+        }
+        Optional<MemberFaults> faults = new MemberAdmin(seen.member(), LIMITS).faults();
+        Endpoint address = seen.member().endpoint();
+        MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
+        Optional<Response> response = poller.poll(address);
+        MemberReport report = new MemberReport(seen, false, Optional.empty(), faults);
+        try {
+            if (response.isPresent()) {
+                report = new MemberReport(seen, client.via(address).isReady(), response, faults);
+                Response indexed = poller.withIndexes(address, response.get(), Key.ROOT);
+                return new MemberReport(seen, report.isServing(), Optional.of(indexed), faults);
+            }
+        } catch (EtcdException _) {
+            // Report what is known: the member has stopped responding, or guests may not read.
+        }
+        return report;
+    }
+
+    /** The keyspace that has auth disabled while the other has it enabled, according to the leader or else any ready member. */
+    static Optional<String> unprotectedKeyspace(List<MemberReport> members) throws InterruptedException {
+        Optional<MemberReport> source = MemberPoller.leader(members)
+                .or(() -> members.stream()
+                        .filter(member -> member.response().isPresent())
+                        .findFirst());
+        return source.isPresent()
+                ? new MemberAdmin(source.get().seen().member(), LIMITS).unprotectedKeyspace()
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isLeader() {
+        return isServing && response.filter(Response::isLeader).isPresent();
+    }
+
+    @Override
+    public OptionalLong raftTerm() {
+        return response.map(Response::raftTerm).orElse(OptionalLong.empty());
+    }
+
+    OptionalLong raftIndex() {
+        return response.map(Response::stats).map(Reply::raftIndex).orElse(OptionalLong.empty());
+    }
+
+    OptionalLong etcdIndex() {
+        return response.map(Response::stats).map(Reply::etcdIndex).orElse(OptionalLong.empty());
+    }
+
+    String name() {
+        return seen.member().name();
+    }
+
+    Optional<String> role() {
+        return response.map(polled -> polled.stats().value().role().name().toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,184 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.MemoryOption;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
+import io.e3fx.launcher.cluster.TemporaryCluster;
+import io.e3fx.snapshot.LaterWrites;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code e3fx run}: runs one command with a temporary cluster. */
+@Command(
+        name = "run",
+        description = {
+            "Run a command, such as a test suite, with a throwaway cluster.",
+            "The cluster uses free ports and is deleted afterwards, even after Ctrl+C."
+        },
+        showEndOfOptionsDelimiterInUsageHelp = true,
+        exitCodeListHeading = "%nExit statuses, in addition to the command's own:%n",
+        exitCodeList = {
+            "2:invalid arguments",
+            "125:the cluster could not be started",
+            "127:the command could not be started",
+            "130:interrupted by Ctrl+C",
+            "143:terminated by SIGTERM"
+        },
+        footer = {
+            "",
+            "The command's environment has ETCDCTL_ENDPOINTS and ETCDCTL_API=3. It also has"
+                    + " E3FX_HOME and E3FX_CLUSTER, so that commands such as 'e3fx kill etcd2' act on this cluster.",
+            "",
+            "Examples:",
+            "  e3fx run -- go test ./...",
+            "  e3fx run --members 1 --from fixture.e3fx -- pytest"
+        })
+public final class RunCommand implements Callable<Integer> {
+
+    /** As in env(1) and docker run: statuses that a command is unlikely to use. */
+    private static final int CLUSTER_FAILED = 125;
+
+    private static final int COMMAND_NOT_STARTED = 127;
+    private static final int INTERRUPTED = 130;
+
+    /** The grace period before SIGTERM. The command may already have received the signal through its process group. */
+    private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
+
+    /** At a terminal the signal is most likely Ctrl+C, and the command is already cleaning up. */
+    private static final Duration TERMINATE_AFTER_CTRL_C = Duration.ofSeconds(10);
+
+    private static final Duration KILL_AFTER = Duration.ofSeconds(5);
+
+    private final CommandContext context;
+
+    @Option(
+            names = {"-m", "--members"},
+            paramLabel = "N",
+            description = "Number of members: 1, 3, 5 or 7 (default: 3).")
+    private int members = 3;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description = "Restore the cluster from an etcd snapshot or a file written by 'save'.")
+    private Optional<Path> from = Optional.empty();
+
+    @Mixin
+    private final MemoryOption memory = new MemoryOption();
+
+    @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "The program and its arguments.")
+    private List<String> command = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public RunCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, IOException {
+        ClusterSpec wanted = clusterSpec();
+        try (Interruption _ = new Interruption();
+                TemporaryCluster cluster = new TemporaryCluster()) {
+            wanted.checkSnapshot();
+            if (from.isPresent()) {
+                context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
+            }
+            ClusterLayout layout = cluster.start(wanted, NodeRuntime.find());
+            return await(start(cluster.home(), layout));
+        } catch (ClusterException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                return INTERRUPTED; // An interrupt also fails file operations.
+            }
+            throw new CommandFailure(CLUSTER_FAILED, "cannot start the cluster: " + e.getMessage());
+        } catch (InterruptedException _) {
+            return INTERRUPTED;
+        }
+    }
+
+    private ClusterSpec clusterSpec() {
+        try {
+            return new ClusterSpec(
+                    OptionalInt.of(members),
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    memory.value(),
+                    from.map(SavedCluster::new));
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(EnvCommand.variables(ClusterName.DEFAULT, 3, layout));
+        builder.environment().put("E3FX_HOME", home.root().toString());
+        if (context.console().isOfProcess()) {
+            builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
+        }
+        try {
+            return context.console().start(builder);
+        } catch (IOException e) {
+            throw new CommandFailure(COMMAND_NOT_STARTED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private int await(Process process) throws InterruptedException {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            terminate(process);
+            throw e;
+        }
+    }
+
+    /** Terminates the command and its descendants while the cluster is still available for their clean-up. */
+    private void terminate(Process process) {
+        List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
+        awaitExit(tree, context.console().isTerminal() ? TERMINATE_AFTER_CTRL_C : TERMINATE_AFTER);
+        tree = withDescendants(tree);
+        tree.forEach(ProcessHandle::destroy);
+        awaitExit(tree, KILL_AFTER);
+        withDescendants(tree).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+        return processes.stream()
+                .filter(ProcessHandle::isAlive)
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .distinct()
+                .toList();
+    }
+
+    private static void awaitExit(List<ProcessHandle> processes, Duration timeout) {
+        CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> null)
+                .join();
+    }
+}

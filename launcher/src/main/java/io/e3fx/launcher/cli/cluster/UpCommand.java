@@ -1,0 +1,220 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cli.command.ClusterArgument;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.MemoryOption;
+import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
+import io.e3fx.snapshot.LaterWrites;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code e3fx up}: starts a local cluster, prints usage examples, and runs until Ctrl+C or {@code e3fx down}. */
+@Command(
+        name = "up",
+        description = {
+            "Start a local cluster in the foreground; Ctrl+C stops its members.",
+            "The data is kept between runs. If members are already running (from --detach or the"
+                    + " app), this command attaches to them; they keep running after Ctrl+C, until 'down'.",
+            "If a member fails to start, the others still start. The cause and a suggested fix" + " are printed."
+        },
+        exitCodeListHeading = "%nExit statuses:%n",
+        exitCodeList = {
+            "0:the members became ready, and were stopped or left running as requested",
+            "1:the cluster failed to start or is already running; with --detach, also if there" + " is no quorum",
+            "2:invalid arguments",
+            "130:interrupted by Ctrl+C during startup",
+            "143:terminated by SIGTERM during startup"
+        },
+        footer = {
+            "",
+            "Data is stored in the platform's data directory, or in $E3FX_HOME.",
+            "If this process is killed, the members exit too, unless they are detached.",
+            "",
+            "Examples:",
+            "  e3fx up",
+            "  e3fx up demo --members 5 --base-port 4001",
+            "  e3fx up --detach --memory 8g",
+            "  e3fx up --fresh --yes",
+            "  e3fx up copy --from monday.e3fx"
+        })
+public final class UpCommand implements Callable<Integer> {
+
+    /** Long enough for one member to replay a long log while the others are ready. Startup usually takes seconds. */
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Option(
+            names = {"-m", "--members"},
+            paramLabel = "N",
+            description = "Number of members in a new cluster: 1, 3, 5 or 7 (default: 3).")
+    private Optional<Integer> members = Optional.empty();
+
+    @Option(
+            names = {"-p", "--base-port"},
+            paramLabel = "PORT",
+            description = {
+                "First client port of a new cluster.",
+                "Members use PORT and PORT+1, PORT+10 and PORT+11, … (default: 2379 and 2380, 22379"
+                        + " and 22380, …).",
+                "Ports that are in use or belong to another cluster are skipped."
+            })
+    private Optional<Integer> basePort = Optional.empty();
+
+    @Option(
+            names = "--host-whitelist",
+            paramLabel = "NAMES",
+            description = {
+                "Comma-separated host names that members accept in requests.",
+                "Passed as --host-whitelist to every member started from now on."
+            })
+    private Optional<String> hostWhitelist = Optional.empty();
+
+    @Mixin
+    private final MemoryOption memory = new MemoryOption();
+
+    @Option(
+            names = {"-d", "--detach"},
+            description = "Exit when the members are ready, and leave them running until 'down'.")
+    private boolean detach;
+
+    @Option(
+            names = "--fresh",
+            description = "Delete the data first; prompts for confirmation, and fails if the cluster is running.")
+    private boolean fresh;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "Bootstrap a new cluster from an etcd snapshot, an etcd data directory or a file written by 'save'.")
+    private Optional<Path> from = Optional.empty();
+
+    @Mixin
+    private final YesOption yes = new YesOption();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public UpCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, InterruptedException, IOException {
+        KnownCluster known = context.cluster(cluster.name());
+        ClusterSpec requestedSpec = requestedSpec();
+        UpReport report = new UpReport(context);
+        UpShutdown shutdown = new UpShutdown(report);
+        try {
+            if (from.isPresent()) {
+                requestedSpec.checkSnapshot();
+                requireOutsideCluster(from.get(), known);
+                context.warnOfLaterWrites(from.get(), LaterWrites.of(from.get()));
+            }
+            if (fresh && known.exists()) {
+                yes.confirmWipe(context, known);
+                known.wipe(KnownCluster.Extent.DATA);
+            }
+            boolean isMemoryPending = isChangedWhileRunning(known);
+            LocalCluster opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
+            shutdown.closeOnExit(opened);
+            if (isMemoryPending) {
+                report.memoryPending(known.name());
+            }
+            return serve(known, opened, report, shutdown);
+        } catch (ClusterException e) {
+            if (!shutdown.isInProgress()) {
+                report.failed(e);
+            }
+            return ExitCode.FAILED;
+        } finally {
+            shutdown.finished();
+        }
+    }
+
+    private static void requireOutsideCluster(Path file, KnownCluster known) throws CommandFailure, IOException {
+        if (known.exists() && file.toRealPath().startsWith(known.folder().toRealPath())) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, file + " is inside this cluster's directory: move it elsewhere first");
+        }
+    }
+
+    private boolean isChangedWhileRunning(KnownCluster known) throws ClusterException {
+        if (memory.value().isEmpty() || !known.exists()) {
+            return false;
+        }
+        ClusterStatus before = known.readStatus();
+        return before.ownership() == ClusterStatus.Ownership.DETACHED
+                && before.isRunning()
+                && !before.layout().settings().memory().equals(memory.value());
+    }
+
+    private int serve(KnownCluster known, LocalCluster opened, UpReport report, UpShutdown shutdown)
+            throws ClusterException, InterruptedException {
+        report.starting(opened.layout());
+        if (from.isPresent() && memory.value().isEmpty()) {
+            opened.layout().settings().memory().ifPresent(report::memorySelected);
+        }
+        opened.start();
+        opened.awaitReady(READY_TIMEOUT);
+        if (detach) {
+            opened.keepRunning();
+            report.ready(opened, UpReport.OnExit.DETACHED);
+            reportStorage(known, report);
+            return opened.quorum().hasMajority() ? ExitCode.OK : ExitCode.FAILED;
+        }
+        report.ready(opened, opened.isDetached() ? UpReport.OnExit.ALREADY_DETACHED : UpReport.OnExit.STOPPED);
+        shutdown.serving();
+        do {
+            reportStorage(known, report);
+        } while (!opened.awaitDown(STORAGE_INTERVAL));
+        return ExitCode.OK;
+    }
+
+    private static void reportStorage(KnownCluster known, UpReport report) throws InterruptedException {
+        try {
+            report.storage(known.storage(known.readStatus()));
+        } catch (ClusterException _) {
+            // A corrupt cluster.json must not stop running members.
+        }
+    }
+
+    private ClusterSpec requestedSpec() {
+        try {
+            return new ClusterSpec(
+                    toOptionalInt(members), toOptionalInt(basePort), hostWhitelist, memory.value(), from.map(SavedCluster::new));
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    private static OptionalInt toOptionalInt(Optional<Integer> number) {
+        return number.map(OptionalInt::of).orElseGet(OptionalInt::empty);
+    }
+}

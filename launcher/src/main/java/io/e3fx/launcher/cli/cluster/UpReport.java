@@ -1,0 +1,320 @@
+package io.e3fx.launcher.cli.cluster;
+
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cli.terminal.AnsiColours;
+import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.launcher.cli.terminal.Table;
+import io.e3fx.launcher.cli.terminal.Table.Cell;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterListener;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.Quorum;
+import io.e3fx.launcher.cluster.StorageStatus;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The output of {@code e3fx up}: the startup progress, usage examples, and then one line per event. The progress is
+ * redrawn in place on a terminal, and printed as plain lines otherwise. Thread-safe.
+ */
+public final class UpReport implements ClusterListener {
+
+    // Ctrl+C reaches the members too, so a member's exit is reported only if no shutdown begins within this time.
+    private static final int INTERRUPT_GRACE_MILLIS = 500;
+    private static final String ETCDCTL_DEFAULT_ENDPOINT = "http://127.0.0.1:2379";
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    /** What happens to the members when the command exits. */
+    enum OnExit {
+        STOPPED,
+        /** The members were already detached, and keep running. */
+        ALREADY_DETACHED,
+        /** The command exits immediately, and the members keep running. */
+        DETACHED
+    }
+
+    private final Console console;
+    private final AnsiColours colours;
+    private final boolean isInPlace;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private volatile boolean failed;
+
+    // Guarded by this.
+    private final Checklist checklist = new Checklist();
+    private final RedrawnLines redrawn;
+    private final List<ClusterEvent> early = new ArrayList<>();
+    private List<String> storageProblems = List.of();
+    private boolean isHeaderPrinted;
+    private boolean isServing;
+    private Supplier<Quorum> quorum = () -> new Quorum(0, 0);
+
+    UpReport(CommandContext context) {
+        this.console = context.console();
+        this.colours = context.colours();
+        this.isInPlace = AnsiColours.canMove(console, context.environment());
+        this.redrawn = new RedrawnLines(console.out());
+    }
+
+    /** Prints the cluster's size and directory, followed by any events received so far. */
+    synchronized void starting(ClusterLayout layout) {
+        int members = layout.members().size();
+        console.out()
+                .println("Starting " + members + (members == 1 ? " member in " : " members in ") + layout.folder());
+        checklist.begin(layout);
+        isHeaderPrinted = true;
+        redraw();
+        early.forEach(this::report);
+    }
+
+    /** Reports the memory that was chosen for a snapshot. */
+    synchronized void memorySelected(MemberMemory size) {
+        console.out()
+                .println("Each member may use " + size
+                        + " of memory so that the snapshot fits. Use --memory to change this.");
+    }
+
+    @Override
+    public void onEvent(ClusterEvent event) {
+        if (event instanceof ClusterEvent.Died death) {
+            if (isExpected()) {
+                return;
+            }
+            report(death);
+        } else if (!(event instanceof ClusterEvent.Stopped) || stopping.getCount() > 0) {
+            report(event);
+        }
+    }
+
+    private synchronized void report(ClusterEvent event) {
+        if (!isHeaderPrinted) {
+            early.add(event);
+            return;
+        }
+        checklist.onEvent(event);
+        if (isServing && isIntermediate(event)) {
+            return;
+        }
+        if (isServing) {
+            printWithTime(EventText.of(event));
+            if (isLoss(event) && !quorum.get().hasMajority()) {
+                printWithTime(quorum.get().message());
+            }
+        } else if (isInPlace) {
+            redraw();
+        } else {
+            console.out().println("  " + EventText.of(event));
+        }
+    }
+
+    private void printWithTime(String line) {
+        console.out().println(LocalTime.now(ZoneId.systemDefault()).format(CLOCK) + "  " + line);
+    }
+
+    /** Returns whether a member became unavailable without a graceful stop. */
+    private static boolean isLoss(ClusterEvent event) {
+        return event instanceof ClusterEvent.Died || event instanceof ClusterEvent.Paused;
+    }
+
+    /** Returns whether the event is an intermediate step that a more informative event soon follows. */
+    private static boolean isIntermediate(ClusterEvent event) {
+        return event instanceof ClusterEvent.PortsAssigned || event instanceof ClusterEvent.Listening;
+    }
+
+    private void redraw() {
+        if (isInPlace) {
+            redrawn.show(checklist.lines(colours));
+        }
+    }
+
+    /** Prints the member table, the members' command lines and example requests. */
+    synchronized void ready(LocalCluster cluster, OnExit onExit) {
+        List<MemberLayout> members = cluster.layout().members();
+        Table table = new Table("Member", "Client", "Peer", "State");
+        try (V2Client client = new V2Client(cluster.layout().endpoints())) {
+            for (MemberLayout member : members) {
+                table.row(List.of(
+                        Cell.of(member.name()),
+                        Cell.of(Integer.toString(member.ports().clientPort())),
+                        Cell.of(Integer.toString(member.ports().peerPort())),
+                        Cell.of(state(cluster.status(member.name()), client.via(member.endpoint())))));
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add("");
+        lines.addAll(table.lines(colours));
+        lines.add("");
+        lines.add("To start a member manually:");
+        for (MemberLayout member : members) {
+            lines.add("  # " + member.name());
+            lines.add("  " + cluster.command(member.name()).shellLine());
+        }
+        lines.add("");
+        for (MemberLayout member : members) {
+            if (cluster.status(member.name()) instanceof ProcessState.Failed failed) {
+                String message = failed.message(member.name());
+                lines.addAll(FailedMember.lines(cluster.layout(), member, message, cluster.quorum()));
+                lines.add("");
+            }
+        }
+        quorum = cluster::quorum;
+        if (quorum.get().hasMajority()) {
+            lines.add("Try:");
+            lines.addAll(examples(cluster.endpoints()));
+        } else {
+            lines.add(quorum.get().message());
+        }
+        lines.add("");
+        lines.add(
+                switch (onExit) {
+                    case STOPPED -> "Ctrl+C stops all members and keeps their data.";
+                    case ALREADY_DETACHED ->
+                        "Ctrl+C exits only this command. The members are detached and keep running: "
+                                + nextCommands(cluster.layout());
+                    case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
+                });
+        console.out().println(String.join(System.lineSeparator(), lines));
+        isServing = true;
+    }
+
+    /** Reports alarms and a full disk when they appear, and when they are gone. */
+    synchronized void storage(StorageStatus storage) {
+        List<String> lines = StorageReport.problems(storage, colours);
+        boolean isUnknown = lines.isEmpty() && storage.quota().isEmpty();
+        if (isUnknown || lines.equals(storageProblems)) {
+            return;
+        }
+        storageProblems = lines;
+        (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines).forEach(this::printWithTime);
+    }
+
+    /** Warns that running members keep their current heap size until they are restarted. */
+    void memoryPending(String cluster) {
+        console.out()
+                .println("The memory setting is saved, but running members keep their current heap: restart"
+                        + " them with '" + ClusterName.commandLine("down", cluster) + "' and '" + ClusterName.commandLine("up", cluster)
+                        + "'.");
+    }
+
+    void failed(ClusterException e) {
+        failed = true;
+        console.err().println("e3fx: " + e.getMessage());
+    }
+
+    /**
+     * Stops reporting member exits, which are expected from now on.
+     *
+     * @param announce whether to announce the shutdown; false if {@code down} has already stopped the members
+     */
+    void stopping(boolean announce) {
+        stopping.countDown();
+        if (announce && !failed) {
+            console.out().println("Stopping the members…");
+        }
+    }
+
+    /** Prints the final line after the members have stopped. */
+    void stopped() {
+        if (!failed) {
+            console.out().println("Stopped. The data is kept for the next 'up'.");
+        }
+    }
+
+    /**
+     * Prints the final line when the members keep running.
+     *
+     * @param announce false if the user has already been informed
+     */
+    void leftRunning(ClusterLayout layout, boolean announce) {
+        stopping.countDown();
+        String line = "The members are still running: " + nextCommands(layout);
+        if (failed) {
+            console.err().println(line);
+        } else if (announce) {
+            console.out().println(line);
+        }
+    }
+
+    private static String nextCommands(ClusterLayout layout) {
+        String name = String.valueOf(layout.folder().getFileName());
+        return "list them with '" + ClusterName.commandLine("ps", name) + "', stop them with '" + ClusterName.commandLine("down", name)
+                + "'.";
+    }
+
+    /**
+     * Examples: a write through the v3 API; then, through v2, a write to one member, a read from another, and the list of
+     * members from the third.
+     */
+    public static List<String> examples(List<Endpoint> endpoints) {
+        String first = endpoints.getFirst().toString();
+        String where = first.equals(ETCDCTL_DEFAULT_ENDPOINT) ? "" : " --endpoints " + first;
+        return List.of(
+                "  ETCDCTL_API=3 etcdctl" + where + " put foo \"Hello foo\"",
+                "  curl "
+                        + first
+                        + "/v3/kv/put -d '{\"key\":\""
+                        + base64("foo")
+                        + "\",\"value\":\""
+                        + base64("Hello foo")
+                        + "\"}'",
+                "  curl -L " + first + "/v2/keys/foo -XPUT -d value=\"Hello foo\"",
+                "  curl -L " + endpoints.get(1 % endpoints.size()) + "/v2/keys/foo",
+                "  curl -L " + endpoints.get(2 % endpoints.size()) + "/v2/members");
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Waits briefly and returns whether this process is shutting down, in which case member exits are expected. */
+    private boolean isExpected() {
+        try {
+            return stopping.await(INTERRUPT_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static String state(ProcessState status, V2Client member) {
+        return switch (status) {
+            case ProcessState.Stopped _ -> "stopped";
+            case ProcessState.Starting s -> "starting, PID " + s.pid();
+            case ProcessState.Up r -> "running, " + role(member) + ", PID " + r.pid();
+            case ProcessState.Paused p -> "paused, PID " + p.pid();
+            case ProcessState.Failed f -> "failed" + EventText.withStatus(f.exitCode());
+        };
+    }
+
+    private static String role(V2Client member) {
+        try {
+            return switch (member.stats().value().role()) {
+                case LEADER -> "leader";
+                case FOLLOWER -> "follower";
+                case CANDIDATE -> "candidate";
+                case UNTOLD -> "up";
+            };
+        } catch (EtcdException _) {
+            return "not responding";
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return "unknown";
+        }
+    }
+}

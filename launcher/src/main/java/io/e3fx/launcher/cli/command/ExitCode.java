@@ -1,0 +1,19 @@
+package io.e3fx.launcher.cli.command;
+
+/** The exit statuses of all commands except {@code ctl}, which uses those of etcdctl. */
+public final class ExitCode {
+    public static final int OK = 0;
+    public static final int FAILED = 1;
+    public static final int USAGE = 2;
+
+    /** The command requires a running cluster. */
+    public static final int NOT_RUNNING = 3;
+
+    /** The cluster is running but is not fully healthy. */
+    public static final int DEGRADED = 4;
+
+    /** An experiment ran and healed, but an observation differs from the expectation. */
+    public static final int UNEXPECTED = 5;
+
+    private ExitCode() {}
+}

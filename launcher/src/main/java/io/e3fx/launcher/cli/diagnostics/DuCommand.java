@@ -1,0 +1,290 @@
+package io.e3fx.launcher.cli.diagnostics;
+
+import io.e3fx.launcher.cli.command.ClusterArgument;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.TimeSpanOption;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.Key;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.usage.ClusterScan;
+import io.e3fx.launcher.usage.SnapshotUsage;
+import io.e3fx.launcher.usage.Space;
+import io.e3fx.launcher.usage.Usage;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.snapshot.SnapshotIndex;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code e3fx du}: reports the space usage of the v3 database of a cluster or a snapshot. */
+@Command(
+        name = "du",
+        description = {
+            "Show what fills the database of a cluster or a snapshot file.",
+            "A scan of a cluster reads every v3 key and value once, at one revision, with pauses between pages."
+        },
+        exitCodeListHeading = "%nExit statuses:%n",
+        exitCodeList = {
+            "0:done",
+            "1:the cluster or the file cannot be read, or the revision was compacted during the scan",
+            "2:invalid arguments",
+            "3:the cluster is not running"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  e3fx du",
+            "  e3fx du backup.db --prefix /registry/ --depth 1",
+            "  e3fx du --endpoints https://10.0.0.1:2379 --cacert ca.pem --user root --json"
+        })
+public final class DuCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterArgument cluster = new ClusterArgument();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "Snapshot file to read instead of a cluster; may also be given in place of NAME.")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--endpoints",
+            paramLabel = "URL[,URL]",
+            description = "Client URLs of the members to scan instead of a local cluster.")
+    private Optional<String> endpoints = Optional.empty();
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Count only the keys with this prefix.")
+    private String prefix = "";
+
+    @Option(
+            names = {"-d", "--depth"},
+            paramLabel = "N",
+            description = "Levels of prefixes to print (default: 2).")
+    private int depth = 2;
+
+    @Option(names = "--top", paramLabel = "N", description = "Number of keys in each list (default: 10).")
+    private int top = 10;
+
+    @Option(names = "--separator", paramLabel = "CHAR", description = "Character that ends a prefix (default: /).")
+    private char separator = Key.SLASH;
+
+    @Option(
+            names = "--user",
+            paramLabel = "USER[:PASSWORD]",
+            description = "User to authenticate as; prompts if the password is omitted (default: $ETCDCTL_USER).")
+    private Optional<String> user = Optional.empty();
+
+    @Option(
+            names = "--cacert",
+            paramLabel = "FILE",
+            description = "CA certificates in PEM format (default: $ETCDCTL_CACERT, or Java's trust store).")
+    private Optional<String> caFile = Optional.empty();
+
+    @Option(
+            names = "--cert",
+            paramLabel = "FILE",
+            description = "Client certificate in PEM format (default: $ETCDCTL_CERT).")
+    private Optional<String> certFile = Optional.empty();
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Private key of the client certificate in PEM format (default: $ETCDCTL_KEY).")
+    private Optional<String> keyFile = Optional.empty();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = TimeSpanOption.class,
+            defaultValue = "30s",
+            description = "Timeout of each request (default: ${DEFAULT-VALUE}).")
+    private Duration timeout = Duration.ofSeconds(30);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public DuCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
+        validate();
+        Optional<Path> snapshot = file.isPresent() ? file : fileInPlaceOfName();
+        DuReport report = new DuReport(snapshot.isPresent() ? read(snapshot.get()) : scan(members()), depth, top);
+        context.print(json.isWanted() ? List.of(JsonOption.text(report.json())) : report.lines(context.colours()));
+        return ExitCode.OK;
+    }
+
+    private void validate() {
+        if (Stream.of(cluster.name(), endpoints, file)
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            throw invalid("specify only one of a local cluster, --endpoints and --file");
+        }
+        if (depth < 0) {
+            throw invalid("--depth must not be negative");
+        }
+        if (top < 0 || top > Usage.MAX_RANKED_KEYS) {
+            throw invalid("--top must be between 0 and " + Usage.MAX_RANKED_KEYS);
+        }
+        if (Key.SEPARATORS.indexOf(separator) < 0) {
+            throw invalid("--separator must be one of " + Key.SEPARATORS);
+        }
+        if (!timeout.isPositive()) {
+            throw invalid("--timeout must be positive");
+        }
+    }
+
+    private ParameterException invalid(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** A cluster takes precedence over a file of the same name. */
+    private Optional<Path> fileInPlaceOfName() {
+        return cluster.name()
+                .filter(name -> !ClusterName.isValid(name)
+                        || (!context.home().cluster(name).exists() && (name.contains(".") || new File(name).exists())))
+                .map(Path::of);
+    }
+
+    private Usage read(Path path) throws CommandFailure, IOException, InterruptedException {
+        if (!Files.exists(path)) {
+            throw new CommandFailure(ExitCode.FAILED, "no such file: " + path);
+        }
+        try {
+            SnapshotIndex index = SnapshotIndex.open(path, Runtime.getRuntime().maxMemory() / 3 * 2, _ -> {});
+            try (SnapshotFile opened = index.file()) {
+                context.warnOfLaterWrites(path, opened.laterWrites());
+                return SnapshotUsage.of(index, Bytes.of(prefix), separator);
+            }
+        } catch (SnapshotException e) {
+            throw new CommandFailure(ExitCode.FAILED, path + ": " + e.getMessage());
+        }
+    }
+
+    private List<Endpoint> members() throws CommandFailure, ClusterException {
+        if (endpoints.isPresent()) {
+            try {
+                return Endpoint.parseList(endpoints.get(), tlsFiles().isConfigured());
+            } catch (IllegalArgumentException e) {
+                throw invalid("--endpoints: " + e.getMessage());
+            }
+        }
+        KnownCluster known = context.existing(cluster.name());
+        ClusterStatus status = known.readStatus();
+        if (!status.isRunning()) {
+            throw CommandFailure.notRunning(known);
+        }
+        return status.layout().endpoints();
+    }
+
+    private Usage scan(List<Endpoint> members) throws CommandFailure, IOException, InterruptedException {
+        ClientOptions anonymous = anonymousOptions();
+        Optional<String> login = orVariable(user, "ETCDCTL_USER");
+        ClientOptions options = login.isPresent() ? anonymous.withCredentials(credentials(login.get())) : anonymous;
+        try (V3Client client = new V3Client(members, options)) {
+            return new ClusterScan(client, member -> quota(member, anonymous), Thread::sleep)
+                    .run(
+                            Bytes.of(prefix),
+                            separator,
+                            (keys, known) ->
+                                    status(String.format(Locale.ROOT, "Scanned %,d of %,d keys", keys, known)));
+        } catch (EtcdException e) {
+            boolean isCompacted = e.is(EtcdException.Reason.COMPACTED);
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    isCompacted
+                            ? "the revision was compacted during the scan: try again, with a longer --prefix, or on a"
+                                    + " snapshot file"
+                            : FailureText.of(e));
+        } finally {
+            status("");
+        }
+    }
+
+    /** Replaces the progress line of a terminal. */
+    private void status(String text) {
+        if (context.console().isTerminal()) {
+            context.console().err().printf("\r%-50s\r", text).flush();
+        }
+    }
+
+    private ClientOptions anonymousOptions() throws IOException {
+        ClientLimits limits = ClientLimits.defaults();
+        ClientOptions options =
+                ClientOptions.defaults().withLimits(limits.withTimeouts(limits.connectTimeout(), timeout));
+        TlsFiles files = tlsFiles();
+        return files.isConfigured()
+                ? options.withTls(files.context()).withCertificateUser(files.commonName(""))
+                : options;
+    }
+
+    private TlsFiles tlsFiles() {
+        return new TlsFiles(
+                orVariable(caFile, "ETCDCTL_CACERT").map(Path::of),
+                orVariable(certFile, "ETCDCTL_CERT").map(Path::of),
+                orVariable(keyFile, "ETCDCTL_KEY").map(Path::of));
+    }
+
+    private Credentials credentials(String login) throws IOException {
+        int colon = login.indexOf(':');
+        if (colon >= 0) {
+            return new Credentials(login.substring(0, colon), login.substring(colon + 1));
+        }
+        // The prompt must not end up in the JSON.
+        context.console().err().print("Password: ");
+        return new Credentials(login, context.console().readPassword(""));
+    }
+
+    private Optional<String> orVariable(Optional<String> option, String variable) {
+        return option.or(() -> Optional.ofNullable(context.environment().get(variable)))
+                .filter(text -> !text.isBlank());
+    }
+
+    private static OptionalLong quota(Endpoint member, ClientOptions options) throws InterruptedException {
+        try (V2Client http = new V2Client(List.of(member), options)) {
+            return Space.quotaIn(http.send(RawRequest.of("GET", "/metrics")).body());
+        } catch (EtcdException _) {
+            return OptionalLong.empty();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.e3fx.launcher.cli.diagnostics;
+
+import io.e3fx.launcher.cli.command.ClusterOption;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.TimeSpanOption;
+import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cli.terminal.Table;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.TimeSpan;
+import io.e3fx.launcher.experiment.Experiment;
+import io.e3fx.launcher.experiment.ExperimentEvent;
+import io.e3fx.launcher.experiment.ExperimentRun;
+import io.e3fx.launcher.experiment.Outcome;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code e3fx experiment [NAME]}. */
+@Command(
+        name = "experiment",
+        description = {
+            "Inject a failure, report what was observed, and heal the cluster.",
+            "Without NAME, list the experiments. Ctrl+C cancels and heals."
+        },
+        exitCodeListHeading = "%nExit statuses:%n",
+        exitCodeList = {
+            "0:the experiment ran as expected, and the cluster is healed",
+            "1:the experiment was rejected or failed, or a member did not recover",
+            "2:invalid arguments",
+            "3:the cluster is not running",
+            "5:the cluster is healed, but an observation was unexpected"
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  e3fx experiment",
+            "  e3fx experiment kill-leader",
+            "  e3fx experiment -c demo lose-quorum --hold 1m --json"
+        })
+public final class ExperimentCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    @Mixin
+    private final YesOption yes = new YesOption();
+
+    @Option(
+            names = "--hold",
+            paramLabel = "TIME",
+            converter = TimeSpanOption.class,
+            description = "Minimum duration of each fault, up to 30m (default: 10s).")
+    private Duration hold = Experiment.DEFAULT_HOLD;
+
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "One of: ${COMPLETION-CANDIDATES}.")
+    private Optional<Experiment> name = Optional.empty();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public ExperimentCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws CommandFailure, ClusterException, IOException {
+        if (!hold.isPositive() || hold.compareTo(Experiment.MAX_HOLD) > 0) {
+            throw new ParameterException(
+                    spec.commandLine(), "--hold must be between 1ms and " + TimeSpan.format(Experiment.MAX_HOLD));
+        }
+        if (name.isEmpty()) {
+            context.print(json.isWanted() ? List.of(ExperimentJson.list()) : table());
+            return ExitCode.OK;
+        }
+        KnownCluster known = context.existing(cluster.name());
+        if (!known.readStatus().isRunning()) {
+            throw CommandFailure.notRunning(known);
+        }
+        if (name.get() == Experiment.WIPE_AND_REJOIN) {
+            yes.confirm(context, "one follower's copy of the data");
+        }
+        try (Interruption _ = new Interruption()) {
+            return run(known, name.get());
+        }
+    }
+
+    private List<String> table() {
+        Table table = new Table("Name", "What to expect");
+        for (Experiment experiment : Experiment.values()) {
+            table.row(List.of(
+                    Table.Cell.of(experiment.toString()), Table.Cell.of(ExperimentText.expectation(experiment))));
+        }
+        return table.lines(context.colours());
+    }
+
+    private int run(KnownCluster known, Experiment experiment) {
+        List<ExperimentEvent> events = new ArrayList<>();
+        if (!json.isWanted()) {
+            context.print(List.of("Expected: " + ExperimentText.expectation(experiment)));
+        }
+        Outcome outcome = new ExperimentRun(known, experiment, hold, json.isWanted() ? events::add : this::print).run();
+        int status = switch (outcome) {
+            case Outcome.Completed(var isAsExpected) -> isAsExpected ? ExitCode.OK : ExitCode.UNEXPECTED;
+            case Outcome.ClusterStopped _ -> ExitCode.NOT_RUNNING;
+            case Outcome.Cancelled _, Outcome.Failed _, Outcome.NotHealed _, Outcome.Rejected _ -> ExitCode.FAILED;
+        };
+        // Printed here, not thrown: after Ctrl+C the process exits as soon as this method returns.
+        if (json.isWanted()) {
+            context.print(List.of(ExperimentJson.report(experiment, events, outcome)));
+        } else if (outcome instanceof Outcome.Completed || outcome instanceof Outcome.Cancelled) {
+            context.print(List.of(ExperimentText.outcome(outcome)));
+        } else {
+            context.console().err().println("e3fx: " + ExperimentText.outcome(outcome));
+        }
+        return status;
+    }
+
+    private void print(ExperimentEvent event) {
+        boolean isUnexpected = event instanceof ExperimentEvent.Observed observed && !observed.isExpected();
+        context.print(List.of("%8s  %s%s"
+                .formatted(
+                        ExperimentText.seconds(event.at()),
+                        isUnexpected ? "UNEXPECTED: " : "",
+                        ExperimentText.event(event))));
+    }
+}

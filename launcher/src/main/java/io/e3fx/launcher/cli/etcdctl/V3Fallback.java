@@ -1,0 +1,103 @@
+package io.e3fx.launcher.cli.etcdctl;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The arguments and environment for running a v3-only command that was entered where v2 is the default. The v2
+ * connection options and variables are translated, so that the command reaches the same cluster as a v2 command.
+ * Immutable.
+ */
+public record V3Fallback(List<String> arguments, Map<String, String> environment) {
+
+    private static final Map<String, String> OPTIONS = Map.of(
+            "--endpoints", "--endpoints",
+            "--username", "--user",
+            "--ca-file", "--cacert",
+            "--cert-file", "--cert",
+            "--key-file", "--key",
+            "--output", "--write-out",
+            "--timeout", "--dial-timeout",
+            "--total-timeout", "--command-timeout");
+
+    /** Maps v2 variables to v3 variables, in order of precedence. */
+    private static final List<Map.Entry<String, String>> VARIABLES = List.of(
+            Map.entry("ETCDCTL_ENDPOINT", "ETCDCTL_ENDPOINTS"),
+            Map.entry("ETCDCTL_PEERS", "ETCDCTL_ENDPOINTS"),
+            Map.entry("ETCDCTL_USERNAME", "ETCDCTL_USER"),
+            Map.entry("ETCDCTL_CA_FILE", "ETCDCTL_CACERT"),
+            Map.entry("ETCDCTL_CERT_FILE", "ETCDCTL_CERT"),
+            Map.entry("ETCDCTL_KEY_FILE", "ETCDCTL_KEY"));
+
+    public V3Fallback {
+        arguments = List.copyOf(arguments);
+        environment = Map.copyOf(environment);
+    }
+
+    /**
+     * Empty unless the arguments name a command that {@code v3} has and {@code v2} lacks.
+     *
+     * @param unsupported commands that {@code v3} rejects by name
+     */
+    public static Optional<V3Fallback> of(
+            CommandLine v2,
+            CommandLine v3,
+            Set<String> unsupported,
+            List<String> arguments,
+            Map<String, String> environment) {
+        List<String> translated = new ArrayList<>();
+        int next = 0;
+        while (next < arguments.size() && arguments.get(next).startsWith("-")) {
+            String[] nameAndValue = arguments.get(next++).split("=", 2);
+            Optional<OptionSpec> option = option(v2, nameAndValue[0]).or(() -> option(v3, nameAndValue[0]));
+            if (option.isEmpty()) {
+                return Optional.empty();
+            }
+            String name = option.get().longestName();
+            String value = nameAndValue.length > 1 ? "=" + nameAndValue[1] : "";
+            if (value.isEmpty() && !option.get().typeInfo().isBoolean() && next < arguments.size()) {
+                value = "=" + arguments.get(next++);
+            }
+            if (!name.equals("--no-sync")) { // v3 never syncs.
+                translated.add(OPTIONS.getOrDefault(name, name) + value);
+            }
+        }
+        List<String> command = arguments.subList(next, arguments.size());
+        translated.addAll(command);
+        return isOnlyInV3(v2, v3, command) || (!command.isEmpty() && unsupported.contains(command.getFirst()))
+                ? Optional.of(new V3Fallback(translated, translate(environment)))
+                : Optional.empty();
+    }
+
+    private static Optional<OptionSpec> option(CommandLine line, String typed) {
+        String name = typed.replaceFirst("^--?", "");
+        return Optional.ofNullable(line.getCommandSpec().optionsMap().get((name.length() == 1 ? "-" : "--") + name));
+    }
+
+    private static boolean isOnlyInV3(CommandLine v2, CommandLine v3, List<String> words) {
+        if (words.isEmpty()) {
+            return false;
+        }
+        CommandLine inV2 = v2.getSubcommands().get(words.getFirst());
+        CommandLine inV3 = v3.getSubcommands().get(words.getFirst());
+        return inV3 != null && (inV2 == null || isOnlyInV3(inV2, inV3, words.subList(1, words.size())));
+    }
+
+    private static Map<String, String> translate(Map<String, String> environment) {
+        Map<String, String> translated = new HashMap<>(environment);
+        for (Map.Entry<String, String> names : VARIABLES) {
+            String value = environment.getOrDefault(names.getKey(), "");
+            if (!value.isBlank()
+                    && translated.getOrDefault(names.getValue(), "").isBlank()) {
+                translated.put(names.getValue(), value);
+            }
+        }
+        return translated;
+    }
+}

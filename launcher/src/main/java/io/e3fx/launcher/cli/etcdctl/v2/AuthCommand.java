@@ -1,0 +1,52 @@
+package io.e3fx.launcher.cli.etcdctl.v2;
+
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code e3fx ctl auth}: enables or disables authentication. */
+@Command(
+        name = "auth",
+        description = "Enable or disable authentication.",
+        footer = {
+            "",
+            "The root user must exist before you enable it: run 'e3fx ctl user add root'.",
+            "",
+            "Examples:",
+            "  e3fx ctl auth enable",
+            "  e3fx ctl -u root auth disable"
+        })
+final class AuthCommand extends CommandGroup {
+
+    AuthCommand(CtlCommand ctl) {
+        super(ctl);
+    }
+
+    @Command(
+            name = "enable",
+            description = {
+                "Enable authentication.",
+                "Unauthenticated requests then use the guest role, which can read and write all keys."
+            })
+    int enable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
+            throws InterruptedException {
+        return withoutArguments(arguments, session -> {
+            session.send(client -> client.auth().enable());
+            ctl.console().out().println("Authentication Enabled");
+            return CtlExitCode.OK;
+        });
+    }
+
+    @Command(name = "disable", description = "Disable authentication.")
+    int disable(@Parameters(hidden = true, arity = "0..*") @Nullable List<String> arguments)
+            throws InterruptedException {
+        return withoutArguments(arguments, session -> {
+            session.send(client -> client.auth().disable());
+            ctl.console().out().println("Authentication Disabled");
+            return CtlExitCode.OK;
+        });
+    }
+}

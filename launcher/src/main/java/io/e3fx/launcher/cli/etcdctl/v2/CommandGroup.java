@@ -1,0 +1,35 @@
+package io.e3fx.launcher.cli.etcdctl.v2;
+
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command such as {@code ctl user}, which only has subcommands and otherwise prints its help. */
+@Command(synopsisSubcommandLabel = "COMMAND")
+abstract class CommandGroup implements Callable<Integer> {
+
+    final CtlCommand ctl;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    CommandGroup(CtlCommand ctl) {
+        this.ctl = ctl;
+    }
+
+    @Override
+    public final Integer call() {
+        spec.commandLine().usage(ctl.console().out());
+        return CtlExitCode.OK;
+    }
+
+    /** Runs a subcommand that accepts no arguments. */
+    final int withoutArguments(@Nullable List<String> arguments, CtlCommand.Work work) throws InterruptedException {
+        return Arguments.list(arguments).isEmpty() ? ctl.cluster(work) : ctl.usageError("No arguments accepted");
+    }
+}

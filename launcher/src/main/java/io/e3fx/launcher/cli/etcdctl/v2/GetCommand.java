@@ -1,0 +1,60 @@
+package io.e3fx.launcher.cli.etcdctl.v2;
+
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
+import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.Reply;
+import io.e3fx.client.v2.ReadOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code e3fx ctl get KEY}: prints the value of a key. */
+@Command(
+        name = "get",
+        description = "Print the value of a key.",
+        footer = {"", "Examples:", "  e3fx ctl get /greeting", "  e3fx ctl -o extended get --quorum /greeting"})
+final class GetCommand implements Callable<Integer> {
+
+    private final CtlCommand ctl;
+
+    @Option(names = "--sort", description = "Sort the result; has no effect on a single key.")
+    private boolean sort;
+
+    @Option(
+            names = {"-q", "--quorum"},
+            description = "Use a quorum (linearizable) read.")
+    private boolean quorum;
+
+    @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The key.")
+    private List<String> arguments = new ArrayList<>();
+
+    GetCommand(CtlCommand ctl) {
+        this.ctl = ctl;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        return ctl.existingKey(arguments, session -> {
+            String key = Arguments.key(arguments);
+            List<ReadOption> options = new ArrayList<>();
+            if (sort) {
+                options.add(ReadOption.SORTED);
+            }
+            if (quorum) {
+                options.add(ReadOption.QUORUM);
+            }
+            Reply<KeyNode> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            if (reply.value().isDirectory()) {
+                ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
+                return CtlExitCode.FAILED;
+            }
+            ctl.output().read(reply);
+            return CtlExitCode.OK;
+        });
+    }
+}

@@ -1,0 +1,135 @@
+package io.e3fx.launcher.cli.etcdctl.v2.session;
+
+import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.Reply;
+import java.io.BufferedOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Prints the responses to key requests in one of etcdctl's formats. As in etcdctl, an unknown format is an error only
+ * when there is something to print.
+ *
+ * @param format {@code simple}, {@code extended} or {@code json}
+ */
+public record Output(Console console, String format) {
+
+    static final String SIMPLE = "simple";
+
+    // Listings are buffered to avoid one system call for each of perhaps a million keys.
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    boolean isSimple() {
+        return format.equals(SIMPLE);
+    }
+
+    /** Prints a key that was read. */
+    public void read(Reply<KeyNode> reply) {
+        response(reply.map(node -> new Event(Action.GET, node, Optional.empty())));
+    }
+
+    /** Prints a change. */
+    public void changed(Reply<Event> reply) {
+        response(reply);
+    }
+
+    /** Prints a change. The simple format omits changes to directories. */
+    public void changedKey(Reply<Event> reply) {
+        if (!isSimple() || !reply.value().node().isDirectory()) {
+            response(reply);
+        }
+    }
+
+    /** Prints a change to a directory, except in the simple format. */
+    public void changedDirectory(Reply<Event> reply) {
+        if (!isSimple()) {
+            response(reply);
+        }
+    }
+
+    /** Prints all keys under a directory, or the key itself if the node is not a directory. */
+    public void listing(Reply<KeyNode> reply, Slash slash) {
+        if (!isSimple()) {
+            read(reply);
+            return;
+        }
+        PrintStream out =
+                new PrintStream(new BufferedOutputStream(console.out(), BUFFER_BYTES), false, StandardCharsets.UTF_8);
+        KeyNode root = reply.value();
+        Deque<KeyNode> next = new ArrayDeque<>();
+        if (root.isDirectory()) {
+            root.nodes().reversed().forEach(next::push);
+        } else {
+            out.println(key(root));
+        }
+        while (!next.isEmpty()) {
+            KeyNode node = next.pop();
+            boolean hasSlash = node.isDirectory() && slash == Slash.AFTER_DIRECTORIES;
+            out.println(hasSlash ? key(node) + "/" : key(node));
+            node.nodes().reversed().forEach(next::push);
+        }
+        out.flush();
+    }
+
+    /** Whether listings mark directories. */
+    public enum Slash {
+        NONE,
+        AFTER_DIRECTORIES
+    }
+
+    /** Returns the key as etcdctl prints it, which is empty for the root. */
+    public static String key(KeyNode node) {
+        return node.key().bytes().text();
+    }
+
+    /** The value; empty for a directory. */
+    public static String value(KeyNode node) {
+        return node.value().map(Bytes::text).orElse("");
+    }
+
+    private void response(Reply<Event> reply) {
+        switch (format) {
+            case SIMPLE -> simple(reply.value());
+            case "extended" -> extended(reply);
+            case "json" -> console.out().println(JsonOutput.response(reply.value()));
+            default -> console.err().println("Unsupported output format: " + format);
+        }
+    }
+
+    private void simple(Event event) {
+        console.out()
+                .println(event.action() == Action.DELETE ? "PrevNode.Value: " + prevValue(event) : value(event.node()));
+    }
+
+    private void extended(Reply<Event> reply) {
+        Event event = reply.value();
+        KeyNode node = event.node();
+        StringBuilder text = new StringBuilder();
+        text.append("Key: ").append(key(node)).append('\n');
+        text.append("Created-Index: ").append(node.createRevision()).append('\n');
+        text.append("Modified-Index: ").append(node.modRevision()).append('\n');
+        if (event.prevNode().isPresent()) {
+            text.append("PrevNode.Value: ").append(prevValue(event)).append('\n');
+        }
+        text.append("TTL: ")
+                .append(node.ttl().map(t -> t.toSeconds()).orElse(0L))
+                .append('\n');
+        text.append("Index: ").append(reply.etcdIndex().orElse(0)).append('\n');
+        if (event.action() != Action.DELETE) {
+            text.append('\n').append(value(node)).append('\n');
+        }
+        console.out().print(text);
+        console.out().flush();
+    }
+
+    private static String prevValue(Event event) {
+        return event.prevNode().map(Output::value).orElse("");
+    }
+}

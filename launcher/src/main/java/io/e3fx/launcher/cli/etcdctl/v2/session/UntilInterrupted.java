@@ -1,0 +1,36 @@
+package io.e3fx.launcher.cli.etcdctl.v2.session;
+
+import io.e3fx.launcher.cli.terminal.Console;
+
+/**
+ * Makes Ctrl+C exit with status 0 while an instance is open. Has no effect unless the console uses the process's
+ * standard streams.
+ */
+public final class UntilInterrupted implements AutoCloseable {
+
+    private final Console console;
+    private final Thread hook;
+
+    public UntilInterrupted(Console console) {
+        this.console = console;
+        this.hook = new Thread(() -> {
+            console.out().flush();
+            Runtime.getRuntime().halt(CtlExitCode.OK);
+        });
+        if (console.isOfProcess()) {
+            Runtime.getRuntime().addShutdownHook(hook);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!console.isOfProcess()) {
+            return;
+        }
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException _) {
+            // The JVM is already shutting down.
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.e3fx.launcher.cli.etcdctl.v2.session;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.RangeRequest;
+import java.util.List;
+import java.util.Optional;
+
+/** The hint that a missing v2 key exists in the v3 keyspace. */
+final class V3KeyHint {
+
+    private V3KeyHint() {}
+
+    /** Asks the member that reported the key missing. Empty after any other failure, and when v3 cannot be read. */
+    static Optional<String> of(EtcdException failure, String key, ClientOptions options) throws InterruptedException {
+        if (!(failure instanceof RejectedException rejected) || !rejected.is(Reason.NOT_FOUND)) {
+            return Optional.empty();
+        }
+        // --debug prints curl commands, and gRPC calls have none.
+        try (V3Client client =
+                new V3Client(List.of(rejected.endpoint().orElseThrow()), options.withListener((_, _, _) -> {}))) {
+            // foo and /foo are one key in v2, and two in v3.
+            for (String name : List.of(key, key.startsWith("/") ? key.substring(1) : "/" + key)) {
+                if (exists(client, name)) {
+                    return Optional.of("Hint: '" + name + "' exists as a v3 key, and this command uses the v2 API."
+                            + " Set ETCDCTL_API=3 to use v3.");
+                }
+            }
+            return Optional.empty();
+        } catch (EtcdException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean exists(V3Client client, String key) throws EtcdException, InterruptedException {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setCountOnly(true)
+                .setSerializable(true)
+                .build();
+        return client.calls().call(V3Method.RANGE, request).value().getCount() > 0;
+    }
+}

@@ -1,0 +1,360 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.UnavailableException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The v3 commands of {@code e3fx etcdctl} and {@code e3fx ctl}. */
+public final class CtlV3 {
+
+    @FunctionalInterface
+    private interface Action {
+        void run(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException;
+    }
+
+    /** The conventional exit status after Ctrl+C. */
+    private static final int INTERRUPTED = 130;
+
+    private static final String NO_CLUSTER =
+            "No endpoints were specified: use --endpoints URL[,URL] or $ETCDCTL_ENDPOINTS, or"
+                    + " start a cluster with 'e3fx up'.";
+
+    private static final String API_LEVEL = "3.4";
+
+    /** The etcdctl commands and options that e3fx does not support. */
+    public static final Set<String> UNSUPPORTED = Set.of(
+            "check",
+            "elect",
+            "hashkv",
+            "lock",
+            "make-mirror",
+            "migrate",
+            "snapshot",
+            "--debug",
+            "--discovery-srv",
+            "-d",
+            "--discovery-srv-name",
+            "--insecure-discovery",
+            "--insecure-skip-tls-verify",
+            "--insecure-transport",
+            "--keepalive-time",
+            "--keepalive-timeout");
+
+    private final String commandName;
+    private final Console console;
+    private final Map<String, String> environment;
+    private final CommandLine line;
+
+    private CtlV3(String commandName, Console console, Map<String, String> environment) {
+        this.commandName = commandName;
+        this.console = console;
+        this.environment = environment;
+        this.line = commandLine();
+    }
+
+    /** Returns the command tree for help and completion. Use {@link #run} to execute a command. */
+    public static CommandLine subcommand(String name, Console console, Map<String, String> environment) {
+        return new CtlV3(name, console, environment).line.setCommandName(name);
+    }
+
+    /**
+     * Runs one command and returns its exit status.
+     *
+     * @param name {@code ctl} or {@code etcdctl}, for help and error messages
+     * @param environment the source of the {@code ETCDCTL_*} variables
+     * @param arguments the arguments after the name
+     */
+    public static int run(String name, Console console, Map<String, String> environment, List<String> arguments) {
+        return new CtlV3(name, console, environment).line.execute(arguments.toArray(String[]::new));
+    }
+
+    /** Parses a nested command, such as one line of a transaction. */
+    V3Arguments arguments(List<String> words) {
+        ParseResult parsed = commandLine().parseArgs(words.toArray(String[]::new));
+        return new V3Arguments(parsed.subcommand(), parsed, environment);
+    }
+
+    private CommandLine commandLine() {
+        CommandLine ctl = group("e3fx " + commandName, "Manage keys and members, like etcdctl with the v3 API.");
+        ctl.getCommandSpec()
+                .usageMessage()
+                .footer(
+                        "",
+                        "Examples:",
+                        "  e3fx etcdctl put greeting Hello",
+                        "  e3fx etcdctl get --prefix greet -w json",
+                        "  e3fx etcdctl endpoint health --cluster");
+        V3Flag.GLOBAL.forEach(flag -> ctl.getCommandSpec().addOption(flag.spec(false)));
+        add(
+                ctl,
+                "put",
+                "KEY [VALUE]",
+                "Set a key; if the value is omitted, it is read from standard input.",
+                V3KeyCommands::put,
+                V3Flag.PREV_KV,
+                V3Flag.LEASE,
+                V3Flag.IGNORE_VALUE,
+                V3Flag.IGNORE_LEASE);
+        add(
+                ctl,
+                "get",
+                "KEY [RANGE_END]",
+                "Print keys and their values.",
+                V3KeyCommands::get,
+                V3Flag.PREFIX,
+                V3Flag.FROM_KEY,
+                V3Flag.REV,
+                V3Flag.LIMIT,
+                V3Flag.SORT_BY,
+                V3Flag.ORDER,
+                V3Flag.KEYS_ONLY,
+                V3Flag.PRINT_VALUE_ONLY,
+                V3Flag.COUNT_ONLY,
+                V3Flag.CONSISTENCY);
+        add(
+                ctl,
+                "del",
+                "KEY [RANGE_END]",
+                "Delete keys.",
+                V3KeyCommands::delete,
+                V3Flag.PREFIX,
+                V3Flag.FROM_KEY,
+                V3Flag.PREV_KV);
+        add(
+                ctl,
+                "txn",
+                "",
+                "Run a transaction read from standard input.",
+                new V3TxnCommand(this)::run,
+                V3Flag.INTERACTIVE);
+        add(
+                ctl,
+                "watch",
+                "KEY [RANGE_END]",
+                "Watch keys and print events until Ctrl+C.",
+                V3WatchCommand::run,
+                V3Flag.PREFIX,
+                V3Flag.REV,
+                V3Flag.PREV_KV);
+        add(
+                ctl,
+                "compaction",
+                "REVISION",
+                "Compact the history before a revision.",
+                V3KeyCommands::compact,
+                V3Flag.PHYSICAL);
+        CommandLine lease = group(ctl, "lease", "Manage leases; keys attached to a lease are deleted when it expires.");
+        add(lease, "grant", "SECONDS", "Grant a lease.", V3LeaseCommands::grant);
+        add(lease, "revoke", "ID", "Revoke a lease and delete its keys.", V3LeaseCommands::revoke);
+        add(lease, "timetolive", "ID", "Show the remaining TTL of a lease.", V3LeaseCommands::timeToLive, V3Flag.KEYS);
+        add(lease, "list", "", "List all leases.", V3LeaseCommands::list);
+        add(lease, "keep-alive", "ID", "Keep a lease alive until Ctrl+C.", V3LeaseCommands::keepAlive, V3Flag.ONCE);
+        CommandLine member = group(ctl, "member", "Manage cluster members.");
+        add(member, "list", "", "List the members.", V3MemberCommands::list);
+        add(
+                member,
+                "add",
+                "NAME",
+                "Add a member and print the settings to start it with.",
+                V3MemberCommands::add,
+                V3Flag.PEER_URLS,
+                V3Flag.LEARNER);
+        add(member, "remove", "ID", "Remove a member.", V3MemberCommands::remove);
+        add(member, "update", "ID", "Update the peer URLs of a member.", V3MemberCommands::update, V3Flag.PEER_URLS);
+        add(member, "promote", "ID", "Promote a learner to a voting member.", V3MemberCommands::promote);
+        CommandLine endpoint = group(ctl, "endpoint", "Query each endpoint in --endpoints.");
+        add(endpoint, "health", "", "Check the health of each endpoint.", V3MemberCommands::health, V3Flag.CLUSTER);
+        add(
+                endpoint,
+                "status",
+                "",
+                "Print the version, database size, leader and Raft indexes.",
+                V3MemberCommands::status,
+                V3Flag.CLUSTER);
+        CommandLine alarm = group(ctl, "alarm", "Manage cluster alarms, such as NOSPACE.");
+        add(alarm, "list", "", "List the active alarms.", V3MaintenanceCommands::listAlarms);
+        add(alarm, "disarm", "", "Disarm all alarms, and print them.", V3MaintenanceCommands::disarm);
+        add(
+                ctl,
+                "defrag",
+                "",
+                "Free the space of compacted history on each endpoint.",
+                V3MaintenanceCommands::defragment,
+                V3Flag.CLUSTER);
+        add(ctl, "move-leader", "ID", "Transfer leadership to another member.", V3MemberCommands::moveLeader);
+        CommandLine auth = group(ctl, "auth", "Enable or disable authentication.");
+        add(auth, "enable", "", "Enable authentication.", V3AuthCommands::enable);
+        add(auth, "disable", "", "Disable authentication.", V3AuthCommands::disable);
+        CommandLine user = group(ctl, "user", "Manage users.");
+        add(
+                user,
+                "add",
+                "NAME[:PASSWORD]",
+                "Add a user; prompts if the password is omitted.",
+                V3AuthCommands::addUser,
+                V3Flag.NEW_USER_PASSWORD,
+                V3Flag.NO_PASSWORD,
+                V3Flag.INTERACTIVE);
+        add(user, "delete", "NAME", "Delete a user.", V3AuthCommands::deleteUser);
+        add(user, "get", "NAME", "Print a user's roles.", V3AuthCommands::getUser, V3Flag.DETAIL);
+        add(user, "list", "", "List all users.", V3AuthCommands::listUsers);
+        add(user, "passwd", "NAME", "Change a user's password.", V3AuthCommands::changePassword, V3Flag.INTERACTIVE);
+        add(user, "grant-role", "NAME ROLE", "Grant a role to a user.", V3AuthCommands::grantRole);
+        add(user, "revoke-role", "NAME ROLE", "Revoke a role from a user.", V3AuthCommands::revokeRole);
+        CommandLine role = group(ctl, "role", "Manage roles and their permissions.");
+        add(role, "add", "NAME", "Add a role.", V3AuthCommands::addRole);
+        add(role, "delete", "NAME", "Delete a role.", V3AuthCommands::deleteRole);
+        add(role, "get", "NAME", "Print a role's permissions.", V3AuthCommands::getRole);
+        add(role, "list", "", "List all roles.", V3AuthCommands::listRoles);
+        add(
+                role,
+                "grant-permission",
+                "NAME read|write|readwrite KEY [RANGE_END]",
+                "Grant a permission to a role.",
+                V3AuthCommands::grantPermission,
+                V3Flag.PREFIX,
+                V3Flag.FROM_KEY);
+        add(
+                role,
+                "revoke-permission",
+                "NAME KEY [RANGE_END]",
+                "Revoke a permission from a role.",
+                V3AuthCommands::revokePermission,
+                V3Flag.PREFIX,
+                V3Flag.FROM_KEY);
+        add(ctl, "version", "", "Print the version.", this::version);
+        CommandLine help = new CommandLine(new CommandLine.HelpCommand());
+        help.getCommandSpec().usageMessage().header(new String[0]).description("Show help for a command.");
+        ctl.addSubcommand(help);
+        configure(ctl);
+        return ctl;
+    }
+
+    private void configure(CommandLine ctl) {
+        ctl.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
+        ctl.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
+        ctl.setExpandAtFiles(false);
+        ctl.setOverwrittenOptionsAllowed(true);
+        ctl.setExecutionStrategy(this::execute);
+        ctl.setParameterExceptionHandler((problem, _) -> explain(problem));
+    }
+
+    private static CommandLine group(CommandLine parent, String name, String description) {
+        CommandLine group = group(name, description);
+        parent.addSubcommand(name, group);
+        return group;
+    }
+
+    private static CommandLine group(String name, String description) {
+        CommandSpec spec = CommandSpec.create().name(name);
+        spec.usageMessage().description(description).synopsisSubcommandLabel("COMMAND");
+        return new CommandLine(withHelp(spec));
+    }
+
+    private static void add(
+            CommandLine parent, String name, String words, String description, Action action, V3Flag... flags) {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection(action).name(name);
+        String synopsis = parent.getCommandSpec().qualifiedName() + " " + name + " [OPTIONS] " + words;
+        spec.usageMessage().description(description).customSynopsis(synopsis.strip());
+        spec.addPositional(PositionalParamSpec.builder()
+                .index("0..*")
+                .arity("0..*")
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .hidden(true)
+                .build());
+        for (V3Flag flag : flags) {
+            spec.addOption(flag.spec(false));
+        }
+        V3Flag.GLOBAL.forEach(flag -> spec.addOption(flag.spec(true)));
+        parent.addSubcommand(name, new CommandLine(withHelp(spec)));
+    }
+
+    private static CommandSpec withHelp(CommandSpec spec) {
+        return spec.addOption(OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help.")
+                .build());
+    }
+
+    private int execute(ParseResult parsed) {
+        Integer help = CommandLine.executeHelpRequest(parsed);
+        if (help != null) {
+            return help;
+        }
+        ParseResult command = parsed;
+        while (command.hasSubcommand()) {
+            command = command.subcommand();
+        }
+        if (!(command.commandSpec().userObject() instanceof Action action)) {
+            command.commandSpec().commandLine().usage(console.out());
+            return 0;
+        }
+        try (V3Session session = new V3Session(console, new V3Arguments(command, parsed, environment))) {
+            action.run(session);
+            return 0;
+        } catch (V3CommandException e) {
+            return fail(e.status(), String.valueOf(e.getMessage()));
+        } catch (EtcdException e) {
+            int status = fail(V3CommandException.FAILED, V3Session.problem(e));
+            if (e instanceof UnavailableException && !isClusterNamed(parsed, command)) {
+                console.err().println(NO_CLUSTER);
+            }
+            return status;
+        } catch (IOException | TypeConversionException | IllegalArgumentException e) {
+            return fail(V3CommandException.FAILED, String.valueOf(e.getMessage()));
+        } catch (InterruptedException _) {
+            return INTERRUPTED;
+        }
+    }
+
+    private boolean isClusterNamed(ParseResult before, ParseResult command) {
+        return !new V3Arguments(command, before, environment)
+                .text(V3Flag.ENDPOINTS)
+                .equals(V3Flag.ENDPOINTS.defaultValue());
+    }
+
+    private int fail(int status, String problem) {
+        if (!problem.isEmpty()) {
+            console.err().println("Error: " + problem);
+        }
+        return status;
+    }
+
+    private int explain(ParameterException problem) {
+        String name = problem.getCommandLine().getCommandSpec().qualifiedName();
+        String message = String.valueOf(problem.getMessage());
+        if (problem instanceof UnmatchedArgumentException unmatched) {
+            String word = unmatched.getUnmatched().getFirst().split("=", 2)[0];
+            boolean isFlag = unmatched.isUnknownOption();
+            message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
+            if (UNSUPPORTED.contains(word)) {
+                message = word + " is not supported by e3fx; use etcd's own etcdctl";
+            }
+        }
+        fail(V3CommandException.FAILED, message);
+        console.err().println("Try: " + name + " --help");
+        return V3CommandException.FAILED;
+    }
+
+    private void version(V3Session session) {
+        String ours = CtlV3.class.getPackage().getImplementationVersion();
+        session.output().line("etcdctl version: 3.4.23");
+        session.output().line("API version: " + API_LEVEL);
+        session.output().line("e3fx version: " + (ours == null ? "(not packaged)" : ours));
+    }
+}

@@ -1,0 +1,112 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The arguments, flags and environment variables of a command. Immutable.
+ *
+ * @param parsed the arguments of the subcommand
+ * @param before the global flags that precede the subcommand's name
+ */
+record V3Arguments(ParseResult parsed, ParseResult before, Map<String, String> environment) {
+
+    /** A key range in etcd's encoding: an empty end selects only the key, and a zero byte means no upper bound. */
+    record Range(ByteString key, ByteString end) {}
+
+    /** The smallest possible key. As a range end, it means no upper bound. */
+    static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
+
+    /** Returns the positional arguments. */
+    List<String> words() {
+        return parsed.matchedPositionalValue(0, List.of());
+    }
+
+    /**
+     * Returns the positional arguments, of which there must be exactly {@code count}.
+     *
+     * @throws V3CommandException otherwise, with {@code problem} as its message
+     */
+    List<String> words(int count, String problem) throws V3CommandException {
+        if (words().size() != count) {
+            throw V3CommandException.arguments(problem);
+        }
+        return words();
+    }
+
+    boolean is(V3Flag flag) {
+        return Boolean.parseBoolean(text(flag));
+    }
+
+    /** Returns the value of a boolean flag, or the given default if the flag is not on the command line. */
+    boolean isOr(V3Flag flag, boolean fallback) {
+        return typed(flag).map(Boolean::parseBoolean).orElse(fallback);
+    }
+
+    long number(V3Flag flag) {
+        return new GoTypes.Int().convert(text(flag));
+    }
+
+    Duration time(V3Flag flag) {
+        return new GoTypes.Time().convert(text(flag));
+    }
+
+    /** Returns the flag's value from the command line, else from the environment, else its default. */
+    String text(V3Flag flag) {
+        return typed(flag)
+                .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
+                        .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()))
+                .orElse(flag.defaultValue());
+    }
+
+    private Optional<String> typed(V3Flag flag) {
+        return Stream.of(parsed, before)
+                .filter(part -> part.hasMatchedOption(flag.option()))
+                .map(part -> part.matchedOptionValue(flag.option(), (Object) "").toString())
+                .findFirst();
+    }
+
+    /**
+     * Returns the key range, taking {@code --prefix} and {@code --from-key} into account.
+     *
+     * @param words the key and an optional range end
+     */
+    Range range(List<String> words) throws V3CommandException {
+        ByteString key = ByteString.copyFromUtf8(words.getFirst());
+        boolean isPrefix = is(V3Flag.PREFIX);
+        boolean isOpen = is(V3Flag.FROM_KEY);
+        if (isPrefix && isOpen) {
+            throw V3CommandException.arguments(
+                    "`--prefix` and `--from-key` cannot be set at the same time, choose one");
+        }
+        if (words.size() > 1) {
+            if (isPrefix || isOpen) {
+                throw V3CommandException.arguments(
+                        "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
+            }
+            return new Range(key, ByteString.copyFromUtf8(words.get(1)));
+        }
+        if (!isPrefix && !isOpen) {
+            return new Range(key, ByteString.EMPTY);
+        }
+        return new Range(key.isEmpty() ? ZERO_BYTE : key, isOpen ? ZERO_BYTE : prefixEnd(key));
+    }
+
+    /** Returns the exclusive end of the prefix's range, or a zero byte if the range has no upper bound. */
+    static ByteString prefixEnd(ByteString key) {
+        for (int i = key.size() - 1; i >= 0; i--) {
+            if (key.byteAt(i) != (byte) 0xff) {
+                byte[] end = key.substring(0, i + 1).toByteArray();
+                end[i]++;
+                return ByteString.copyFrom(end);
+            }
+        }
+        return ZERO_BYTE;
+    }
+}

@@ -1,0 +1,302 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.AuthDisableRequest;
+import io.e3fx.messages.AuthEnableRequest;
+import io.e3fx.messages.AuthRoleAddRequest;
+import io.e3fx.messages.AuthRoleDeleteRequest;
+import io.e3fx.messages.AuthRoleGetRequest;
+import io.e3fx.messages.AuthRoleGetResponse;
+import io.e3fx.messages.AuthRoleGrantPermissionRequest;
+import io.e3fx.messages.AuthRoleListRequest;
+import io.e3fx.messages.AuthRoleListResponse;
+import io.e3fx.messages.AuthRoleRevokePermissionRequest;
+import io.e3fx.messages.AuthUserAddRequest;
+import io.e3fx.messages.AuthUserChangePasswordRequest;
+import io.e3fx.messages.AuthUserDeleteRequest;
+import io.e3fx.messages.AuthUserGetRequest;
+import io.e3fx.messages.AuthUserGetResponse;
+import io.e3fx.messages.AuthUserGrantRoleRequest;
+import io.e3fx.messages.AuthUserListRequest;
+import io.e3fx.messages.AuthUserListResponse;
+import io.e3fx.messages.AuthUserRevokeRoleRequest;
+import io.e3fx.messages.Permission;
+import io.e3fx.messages.UserAddOptions;
+import io.e3fx.text.GoFormat;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The {@code auth}, {@code user} and {@code role} commands. */
+final class V3AuthCommands {
+
+    private static final Set<String> PERMISSIONS = Set.of("READ", "WRITE", "READWRITE");
+    private static final String ROOT = "root";
+
+    private V3AuthCommands() {}
+
+    /** Enables auth, first creating and granting the required root role if the root user lacks it. */
+    static void enable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        session.arguments().words(0, "auth enable command does not accept any arguments");
+        try {
+            session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
+        } catch (RejectedException e) {
+            if (!V3Session.problem(e).equals("etcdserver: root user does not have root role")) {
+                throw e;
+            }
+            session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(ROOT));
+            session.send(
+                    V3Method.GRANT_ROLE,
+                    AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT));
+            session.send(V3Method.ENABLE_AUTH, AuthEnableRequest.newBuilder());
+        }
+        session.output().line("Authentication Enabled");
+    }
+
+    static void disable(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        session.arguments().words(0, "auth disable command does not accept any arguments");
+        session.send(V3Method.DISABLE_AUTH, AuthDisableRequest.newBuilder());
+        session.output().line("Authentication Disabled");
+    }
+
+    static void addUser(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
+        V3Arguments arguments = session.arguments();
+        String name = arguments
+                .words(1, "user add command requires user name as its argument")
+                .getFirst();
+        String password = arguments.text(V3Flag.NEW_USER_PASSWORD);
+        AuthUserAddRequest.Builder request = AuthUserAddRequest.newBuilder();
+        if (arguments.is(V3Flag.NO_PASSWORD)) {
+            request.setOptions(UserAddOptions.newBuilder().setNoPassword(true));
+        } else if (password.isEmpty()) {
+            int colon = name.indexOf(':');
+            if (colon == 0) {
+                throw V3CommandException.arguments("empty user name is not allowed");
+            }
+            password = colon < 0 ? newPassword(name, session) : name.substring(colon + 1);
+            name = colon < 0 ? name : name.substring(0, colon);
+        }
+        Message response = session.send(V3Method.ADD_USER, request.setName(name).setPassword(password));
+        session.output().done(response, "User " + name + " created");
+    }
+
+    static void changePassword(V3Session session)
+            throws EtcdException, V3CommandException, IOException, InterruptedException {
+        String name = session.arguments()
+                .words(1, "user passwd command requires user name as its argument")
+                .getFirst();
+        Message response = session.send(
+                V3Method.CHANGE_PASSWORD,
+                AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session)));
+        session.output().done(response, "Password updated");
+    }
+
+    /** Prompts for the password twice. With {@code --interactive=false}, reads the first word of standard input. */
+    private static String newPassword(String name, V3Session session) throws V3CommandException, IOException {
+        if (!session.arguments().isOr(V3Flag.INTERACTIVE, true)) {
+            String line = new BufferedReader(
+                            new InputStreamReader(session.console().in(), StandardCharsets.UTF_8))
+                    .readLine();
+            return line == null ? "" : line.strip().split("\\s", 2)[0];
+        }
+        String password = session.console().readPassword("Password of " + name + ": ");
+        if (password.isEmpty()) {
+            throw V3CommandException.arguments("empty password");
+        }
+        String again = session.console().readPassword("Type password of " + name + " again for confirmation: ");
+        if (!again.equals(password)) {
+            throw V3CommandException.arguments("given passwords are different");
+        }
+        return password;
+    }
+
+    static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        String name = name(session, "user delete command requires user name as its argument");
+        Message response = session.send(
+                V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
+        session.output().done(response, "User " + name + " deleted");
+    }
+
+    static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        String name = name(session, "user get command requires user name as its argument");
+        AuthUserGetResponse response =
+                session.send(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
+        List<String> roles = response.getRolesList();
+        V3Output output = session.output();
+        if (!session.arguments().is(V3Flag.DETAIL)) {
+            String list = roles.isEmpty() ? "" : " " + String.join(" ", roles);
+            output.doneWithoutFields(response, "User: " + name + "\nRoles:" + list);
+            return;
+        }
+        output.line("User: " + name);
+        for (String role : roles) {
+            output.line("");
+            role(role, session);
+        }
+    }
+
+    static void listUsers(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        session.arguments().words(0, "user list command requires no arguments");
+        AuthUserListResponse response = session.send(V3Method.USERS, AuthUserListRequest.newBuilder());
+        switch (session.output().format()) {
+            case SIMPLE -> response.getUsersList().forEach(session.output()::line);
+            case JSON -> session.output().json(response);
+            case FIELDS, TABLE -> throw session.output().unsupported();
+        }
+    }
+
+    static void grantRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        List<String> words =
+                session.arguments().words(2, "user grant command requires user name and role name as its argument");
+        Message response = session.send(
+                V3Method.GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder().setUser(words.get(0)).setRole(words.get(1)));
+        session.output().done(response, "Role " + words.get(1) + " is granted to user " + words.get(0));
+    }
+
+    static void revokeRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        List<String> words =
+                session.arguments().words(2, "user revoke-role requires user name and role name as its argument");
+        Message response = session.send(
+                V3Method.REVOKE_ROLE,
+                AuthUserRevokeRoleRequest.newBuilder().setName(words.get(0)).setRole(words.get(1)));
+        session.output().done(response, "Role " + words.get(1) + " is revoked from user " + words.get(0));
+    }
+
+    static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        String name = name(session, "role add command requires role name as its argument");
+        Message response =
+                session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
+        session.output().done(response, "Role " + name + " created");
+    }
+
+    static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        String name = name(session, "role delete command requires role name as its argument");
+        Message response = session.send(
+                V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
+        session.output().done(response, "Role " + name + " deleted");
+    }
+
+    static void listRoles(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        session.arguments().words(0, "role list command requires no arguments");
+        AuthRoleListResponse response = session.send(V3Method.ROLES, AuthRoleListRequest.newBuilder());
+        List<String> roles = response.getRolesList();
+        V3Output output = session.output();
+        switch (output.format()) {
+            case SIMPLE -> roles.forEach(output::line);
+            case FIELDS -> {
+                output.header(response.getHeader());
+                StringBuilder names = new StringBuilder("\"Roles\" :");
+                roles.forEach(role -> names.append(' ').append(GoFormat.quoted(role)));
+                output.line(names.toString());
+            }
+            case JSON -> output.json(response);
+            case TABLE -> throw output.unsupported();
+        }
+    }
+
+    static void getRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        role(name(session, "role get command requires role name as its argument"), session);
+    }
+
+    private static void role(String name, V3Session session)
+            throws EtcdException, V3CommandException, InterruptedException {
+        AuthRoleGetResponse response =
+                session.send(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name));
+        List<Permission> permissions = response.getPermList();
+        V3Output output = session.output();
+        switch (output.format()) {
+            case SIMPLE -> {
+                output.line("Role " + name);
+                output.line("KV Read:");
+                ranges(permissions, Permission.Type.WRITE, output);
+                output.line("KV Write:");
+                ranges(permissions, Permission.Type.READ, output);
+            }
+            case FIELDS -> {
+                output.header(response.getHeader());
+                for (Permission permission : permissions) {
+                    output.field("PermType", " " + permission.getPermType());
+                    output.bytesField("Key", permission.getKey());
+                    output.bytesField("RangeEnd", permission.getRangeEnd());
+                }
+            }
+            case JSON -> output.json(response);
+            case TABLE -> throw output.unsupported();
+        }
+    }
+
+    /** Prints the ranges of all permissions except those of the given type. */
+    private static void ranges(List<Permission> permissions, Permission.Type excluded, V3Output output) {
+        permissions.stream()
+                .filter(permission -> permission.getPermType() != excluded)
+                .map(V3AuthCommands::range)
+                .forEach(range -> output.line("\t" + range));
+    }
+
+    private static String range(Permission permission) {
+        String key = permission.getKey().toStringUtf8();
+        ByteString end = permission.getRangeEnd();
+        if (end.isEmpty()) {
+            return key;
+        }
+        boolean isPrefix = end.equals(V3Arguments.prefixEnd(permission.getKey()));
+        return range(key, end) + (isPrefix ? " (prefix " + key + ")" : "");
+    }
+
+    private static String range(String key, ByteString end) {
+        return "[" + key + ", " + (end.equals(V3Arguments.ZERO_BYTE) ? "<open ended>" : end.toStringUtf8() + ")");
+    }
+
+    static void grantPermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        List<String> words = session.arguments().words();
+        if (words.size() < 3) {
+            throw V3CommandException.arguments(
+                    "role grant command requires role name, permission type, and key [endkey] as its argument");
+        }
+        String type = words.get(1).toUpperCase(Locale.ROOT);
+        if (!PERMISSIONS.contains(type)) {
+            throw V3CommandException.arguments("invalid permission type: " + words.get(1));
+        }
+        V3Arguments.Range range = session.arguments().range(words.subList(2, words.size()));
+        Permission.Builder permission = Permission.newBuilder()
+                .setPermType(Permission.Type.valueOf(type))
+                .setKey(range.key())
+                .setRangeEnd(range.end());
+        Message response = session.send(
+                V3Method.GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(words.getFirst())
+                        .setPerm(permission));
+        session.output().done(response, "Role " + words.getFirst() + " updated");
+    }
+
+    static void revokePermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        List<String> words = session.arguments().words();
+        if (words.size() < 2) {
+            throw V3CommandException.arguments(
+                    "role revoke-permission command requires role name and key [endkey] as its argument");
+        }
+        V3Arguments.Range range = session.arguments().range(words.subList(1, words.size()));
+        Message response = session.send(
+                V3Method.REVOKE_PERMISSION,
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole(words.getFirst())
+                        .setKey(range.key())
+                        .setRangeEnd(range.end()));
+        String what = range.end().isEmpty() ? "key " + words.get(1) : "range " + range(words.get(1), range.end());
+        session.output().done(response, "Permission of " + what + " is revoked from role " + words.getFirst());
+    }
+
+    private static String name(V3Session session, String problem) throws V3CommandException {
+        return session.arguments().words(1, problem).getFirst();
+    }
+}

@@ -1,0 +1,30 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+/** Thrown to exit a command with an error message and a status. */
+final class V3CommandException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    // etcdctl's exit statuses.
+    static final int FAILED = 1;
+    static final int NO_CONNECTION = 2;
+    static final int BAD_INPUT = 3;
+    static final int NOT_SUPPORTED = 4;
+    static final int CANCELLED_BY_SERVER = 5;
+    static final int BAD_ARGUMENTS = 128;
+
+    private final int status;
+
+    V3CommandException(int status, String problem) {
+        super(problem);
+        this.status = status;
+    }
+
+    static V3CommandException arguments(String problem) {
+        return new V3CommandException(BAD_ARGUMENTS, problem);
+    }
+
+    int status() {
+        return status;
+    }
+}

@@ -1,0 +1,158 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.CompactionRequest;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.RangeRequest.SortOrder;
+import io.e3fx.messages.RangeRequest.SortTarget;
+import io.e3fx.messages.RangeResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** {@code put}, {@code get}, {@code del} and {@code compaction}. The first three can also be used in transactions. */
+final class V3KeyCommands {
+
+    private static final Map<String, SortTarget> SORT_TARGETS = Map.of(
+            "", SortTarget.KEY,
+            "KEY", SortTarget.KEY,
+            "CREATE", SortTarget.CREATE,
+            "MODIFY", SortTarget.MOD,
+            "VALUE", SortTarget.VALUE,
+            "VERSION", SortTarget.VERSION);
+
+    private static final String NO_VALUE = "put command needs 1 argument and input from stdin or 2 arguments";
+
+    private V3KeyCommands() {}
+
+    static void put(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
+        V3Arguments arguments = session.arguments();
+        PutRequest.Builder request = put(arguments);
+        if (!request.getIgnoreValue() && arguments.words().size() < 2) {
+            byte[] value = session.console().in().readAllBytes();
+            if (value.length == 0) {
+                throw V3CommandException.arguments(NO_VALUE);
+            }
+            request.setValue(ByteString.copyFrom(value));
+        }
+        KeyOutput.of(session).put(session.send(V3Method.PUT, request));
+    }
+
+    /** Builds a put request for a transaction, where the value cannot come from standard input. */
+    static PutRequest.Builder putWithValue(V3Arguments arguments) throws V3CommandException {
+        PutRequest.Builder request = put(arguments);
+        if (!request.getIgnoreValue() && arguments.words().size() < 2) {
+            throw V3CommandException.arguments(NO_VALUE);
+        }
+        return request;
+    }
+
+    /** Builds a put request. The value is empty if the arguments have none. */
+    private static PutRequest.Builder put(V3Arguments arguments) throws V3CommandException {
+        List<String> words = arguments.words();
+        if (words.isEmpty()) {
+            throw V3CommandException.arguments(NO_VALUE);
+        }
+        if (arguments.is(V3Flag.IGNORE_VALUE) && words.size() > 1) {
+            throw V3CommandException.arguments("put command needs only 1 argument when 'ignore-value' is set");
+        }
+        return PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(words.getFirst()))
+                .setValue(ByteString.copyFromUtf8(words.size() > 1 ? words.get(1) : ""))
+                .setLease(V3LeaseCommands.id(arguments.text(V3Flag.LEASE), "bad lease ID (%s), expecting ID in Hex"))
+                .setPrevKv(arguments.is(V3Flag.PREV_KV))
+                .setIgnoreValue(arguments.is(V3Flag.IGNORE_VALUE))
+                .setIgnoreLease(arguments.is(V3Flag.IGNORE_LEASE));
+    }
+
+    static void get(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        V3Arguments arguments = session.arguments();
+        RangeRequest.Builder request = get(arguments);
+        V3Output output = session.output();
+        if (arguments.is(V3Flag.COUNT_ONLY) && output.isSimple()) {
+            throw V3CommandException.arguments("--count-only is only for `--write-out=fields` and json");
+        }
+        RangeResponse response = session.send(V3Method.RANGE, request);
+        if (arguments.is(V3Flag.PRINT_VALUE_ONLY) && !output.isSimple()) {
+            throw V3CommandException.arguments("print-value-only is only for `--write-out=simple`");
+        }
+        KeyOutput.of(session).range(response);
+    }
+
+    static RangeRequest.Builder get(V3Arguments arguments) throws V3CommandException {
+        if (arguments.words().isEmpty()) {
+            throw V3CommandException.arguments(
+                    "get command needs one argument as key and an optional argument as range_end");
+        }
+        V3Arguments.Range range = arguments.range(arguments.words());
+        String consistency = arguments.text(V3Flag.CONSISTENCY);
+        if (!consistency.equals("s") && !consistency.equals("l")) {
+            throw unknown("unknown consistency flag " + '"' + consistency + '"');
+        }
+        return sorted(arguments)
+                .setKey(range.key())
+                .setRangeEnd(range.end())
+                .setSerializable(consistency.equals("s"))
+                .setKeysOnly(arguments.is(V3Flag.KEYS_ONLY))
+                .setCountOnly(arguments.is(V3Flag.COUNT_ONLY))
+                .setLimit(arguments.number(V3Flag.LIMIT))
+                .setRevision(Math.max(0, arguments.number(V3Flag.REV)));
+    }
+
+    private static RangeRequest.Builder sorted(V3Arguments arguments) throws V3CommandException {
+        String sortBy = arguments.text(V3Flag.SORT_BY);
+        SortTarget target = SORT_TARGETS.get(sortBy.toUpperCase(Locale.ROOT));
+        if (target == null) {
+            throw unknown("bad sort target " + sortBy);
+        }
+        SortOrder order = switch (arguments.text(V3Flag.ORDER).toUpperCase(Locale.ROOT)) {
+            // As in etcd's client: results are in ascending key order by default.
+            case "ASCEND" -> target == SortTarget.KEY ? SortOrder.NONE : SortOrder.ASCEND;
+            case "DESCEND" -> SortOrder.DESCEND;
+            case "" -> SortOrder.NONE;
+            default -> throw unknown("bad sort order " + arguments.text(V3Flag.ORDER));
+        };
+        return RangeRequest.newBuilder().setSortTarget(target).setSortOrder(order);
+    }
+
+    private static V3CommandException unknown(String problem) {
+        return new V3CommandException(V3CommandException.NOT_SUPPORTED, problem);
+    }
+
+    static void delete(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        KeyOutput.of(session).delete(session.send(V3Method.DELETE_RANGE, delete(session.arguments())));
+    }
+
+    static DeleteRangeRequest.Builder delete(V3Arguments arguments) throws V3CommandException {
+        if (arguments.words().isEmpty() || arguments.words().size() > 2) {
+            throw V3CommandException.arguments(
+                    "del command needs one argument as key and an optional argument as range_end");
+        }
+        V3Arguments.Range range = arguments.range(arguments.words());
+        return DeleteRangeRequest.newBuilder()
+                .setKey(range.key())
+                .setRangeEnd(range.end())
+                .setPrevKv(arguments.is(V3Flag.PREV_KV));
+    }
+
+    static void compact(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        V3Arguments arguments = session.arguments();
+        String revision =
+                arguments.words(1, "compaction command needs 1 argument").getFirst();
+        if (!revision.matches("-?[0-9]{1,18}")) {
+            throw new V3CommandException(
+                    V3CommandException.FAILED, "strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
+        }
+        session.send(
+                V3Method.COMPACT,
+                CompactionRequest.newBuilder()
+                        .setRevision(Long.parseLong(revision))
+                        .setPhysical(arguments.is(V3Flag.PHYSICAL)));
+        session.output().line("compacted revision " + Long.parseLong(revision));
+    }
+}

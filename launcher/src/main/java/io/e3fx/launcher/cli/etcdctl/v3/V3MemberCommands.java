@@ -1,0 +1,379 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.json.JsonObject;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.AlarmRequest;
+import io.e3fx.messages.Member;
+import io.e3fx.messages.MemberAddRequest;
+import io.e3fx.messages.MemberAddResponse;
+import io.e3fx.messages.MemberListRequest;
+import io.e3fx.messages.MemberListResponse;
+import io.e3fx.messages.MemberPromoteRequest;
+import io.e3fx.messages.MemberPromoteResponse;
+import io.e3fx.messages.MemberRemoveRequest;
+import io.e3fx.messages.MemberRemoveResponse;
+import io.e3fx.messages.MemberUpdateRequest;
+import io.e3fx.messages.MemberUpdateResponse;
+import io.e3fx.messages.MoveLeaderRequest;
+import io.e3fx.messages.MoveLeaderResponse;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.StatusRequest;
+import io.e3fx.messages.StatusResponse;
+import io.e3fx.text.Durations;
+import io.e3fx.text.GoFormat;
+import io.e3fx.text.Sizes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** {@code member}, {@code endpoint} and {@code move-leader}: the members and their state. */
+final class V3MemberCommands {
+    private static final String NO_UNIX_SOCKETS = "Unix sockets are not supported";
+
+    private static final String NO_ID = "member ID is not provided";
+
+    private record EndpointStatus(String endpoint, StatusResponse status) {
+        JsonObject toJson() {
+            return JsonObject.EMPTY.with("Endpoint", endpoint).with("Status", V3Output.toJson(status));
+        }
+    }
+
+    private V3MemberCommands() {}
+
+    static void list(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        MemberListResponse response = session.send(V3Method.MEMBERS, MemberListRequest.newBuilder());
+        List<Member> members = response.getMembersList();
+        V3Output output = session.output();
+        switch (output.format()) {
+            case SIMPLE, TABLE ->
+                output.rows(
+                        List.of("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"),
+                        members.stream().map(V3MemberCommands::row).toList());
+            case FIELDS -> {
+                output.header(response.getHeader());
+                for (Member member : members) {
+                    output.field("ID", Long.toUnsignedString(member.getID()));
+                    output.textField("Name", member.getName());
+                    member.getPeerURLsList().forEach(url -> output.textField("PeerURL", url));
+                    member.getClientURLsList().forEach(url -> output.textField("ClientURL", url));
+                    output.field("IsLearner", member.getIsLearner());
+                    output.line("");
+                }
+            }
+            case JSON -> output.json(response);
+        }
+    }
+
+    private static List<String> row(Member member) {
+        return List.of(
+                shown(member.getID()),
+                member.getName().isEmpty() ? "unstarted" : "started",
+                member.getName(),
+                String.join(",", member.getPeerURLsList()),
+                String.join(",", member.getClientURLsList()),
+                Boolean.toString(member.getIsLearner()));
+    }
+
+    static void add(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        List<String> words = session.arguments().words();
+        if (words.isEmpty()) {
+            throw V3CommandException.arguments("member name not provided");
+        }
+        if (words.size() > 1) {
+            StringBuilder problem = new StringBuilder("too many arguments");
+            words.stream()
+                    .filter(word -> word.toLowerCase(Locale.ROOT).startsWith("http"))
+                    .forEach(
+                            url -> problem.append(", did you mean --peer-urls=").append(url));
+            throw V3CommandException.arguments(problem.toString());
+        }
+        String name = words.getFirst();
+        MemberAddResponse response = session.send(
+                V3Method.MEMBER_ADD,
+                MemberAddRequest.newBuilder()
+                        .addAllPeerURLs(peerUrls(session))
+                        .setIsLearner(session.arguments().is(V3Flag.LEARNER)));
+        long id = response.getMember().getID();
+        V3Output output = session.output();
+        output.doneWithoutFields(response, changed(id, "added to", response.getHeader()));
+        if (output.isSimple()) {
+            List<String> cluster = new ArrayList<>();
+            for (Member member : response.getMembersList()) {
+                String shown = member.getID() == id ? name : member.getName();
+                member.getPeerURLsList().forEach(url -> cluster.add(shown + "=" + url));
+            }
+            output.line("");
+            variable(output, "ETCD_NAME", name);
+            variable(output, "ETCD_INITIAL_CLUSTER", String.join(",", cluster));
+            variable(
+                    output,
+                    "ETCD_INITIAL_ADVERTISE_PEER_URLS",
+                    session.arguments().text(V3Flag.PEER_URLS));
+            variable(output, "ETCD_INITIAL_CLUSTER_STATE", "existing");
+        }
+    }
+
+    private static void variable(V3Output output, String name, String value) {
+        output.line(name + "=" + GoFormat.quoted(value));
+    }
+
+    static void remove(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        long id = id(session);
+        MemberRemoveResponse response = session.send(
+                V3Method.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(id));
+        session.output().doneWithoutFields(response, changed(id, "removed from", response.getHeader()));
+    }
+
+    static void update(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        long id = id(session);
+        MemberUpdateResponse response = session.send(
+                V3Method.MEMBER_UPDATE,
+                MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls(session)));
+        session.output().doneWithoutFields(response, changed(id, "updated in", response.getHeader()));
+    }
+
+    static void promote(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        long id = id(session);
+        MemberPromoteResponse response = session.send(
+                V3Method.MEMBER_PROMOTE, MemberPromoteRequest.newBuilder().setID(id));
+        session.output().doneWithoutFields(response, changed(id, "promoted in", response.getHeader()));
+    }
+
+    private static String changed(long id, String how, ResponseHeader header) {
+        return String.format("Member %16x %s cluster %16x", id, how, header.getClusterId());
+    }
+
+    private static List<String> peerUrls(V3Session session) throws V3CommandException {
+        String urls = session.arguments().text(V3Flag.PEER_URLS);
+        if (urls.isEmpty()) {
+            throw V3CommandException.arguments("member peer urls not provided");
+        }
+        return Arrays.asList(urls.split(","));
+    }
+
+    private static long id(V3Session session) throws V3CommandException {
+        String id = session.arguments().words(1, NO_ID).getFirst();
+        try {
+            return Long.parseUnsignedLong(id, 16);
+        } catch (NumberFormatException _) {
+            throw V3CommandException.arguments(
+                    "bad member ID arg (" + V3LeaseCommands.syntax("ParseUint", id) + "), expecting ID in Hex");
+        }
+    }
+
+    private static String shown(long id) {
+        return Long.toHexString(id);
+    }
+
+    /** The given endpoints, or the client URLs of all members. */
+    static List<String> endpoints(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        if (!session.arguments().is(V3Flag.CLUSTER)) {
+            return session.endpoints();
+        }
+        return session.send(V3Method.MEMBERS, MemberListRequest.newBuilder()).getMembersList().stream()
+                .flatMap(member -> clientUrls(member.getClientURLsList()).stream())
+                .toList();
+    }
+
+    /** Omits Unix socket URLs, unless the member has no others: it must then be reported as unhealthy, not skipped. */
+    static List<String> clientUrls(List<String> advertised) {
+        List<String> supported =
+                advertised.stream().filter(url -> !isUnixSocket(url)).toList();
+        return supported.isEmpty() ? advertised : supported;
+    }
+
+    private static boolean isUnixSocket(String url) {
+        return url.startsWith("unix:") || url.startsWith("unixs:");
+    }
+
+    static void health(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        V3Output output = session.output();
+        List<JsonObject> all = new ArrayList<>();
+        for (String endpoint : endpoints(session)) {
+            all.add(health(endpoint, session));
+        }
+        switch (output.format()) {
+            case SIMPLE -> all.forEach(one -> session.console().err().println(message(one)));
+            case TABLE ->
+                output.rows(
+                        List.of("endpoint", "health", "took", "error"),
+                        all.stream()
+                                .map(one -> List.of(
+                                        one.text("endpoint"),
+                                        Boolean.toString(one.is("health")),
+                                        one.text("took"),
+                                        one.text("error")))
+                                .toList());
+            case JSON -> output.json(all);
+            case FIELDS -> {
+                for (JsonObject one : all) {
+                    output.textField("Endpoint", one.text("endpoint"));
+                    output.field("Health", one.is("health"));
+                    output.field("Took", one.text("took"));
+                    output.field("Error", one.text("error"));
+                    output.line("");
+                }
+            }
+        }
+        if (!all.stream().allMatch(one -> one.is("health"))) {
+            throw new V3CommandException(V3CommandException.FAILED, "unhealthy cluster");
+        }
+    }
+
+    /** Checks health with a linearizable read. "Permission denied" counts as healthy, an active alarm as unhealthy. */
+    private static JsonObject health(String endpoint, V3Session session)
+            throws V3CommandException, InterruptedException {
+        RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health"));
+        long startedAt = System.nanoTime();
+        String problem = isUnixSocket(endpoint) ? NO_UNIX_SOCKETS : "";
+        try {
+            if (problem.isEmpty()) {
+                session.sendTo(endpoint, V3Method.RANGE, request);
+            }
+        } catch (RejectedException e) {
+            problem = V3Session.problem(e);
+            problem = problem.equals("etcdserver: permission denied") ? "" : problem;
+        } catch (EtcdException e) {
+            problem = V3Session.problem(e);
+        }
+        Duration took = Duration.ofNanos(System.nanoTime() - startedAt);
+        if (problem.isEmpty()) {
+            problem = alarmProblem(endpoint, session);
+        }
+        JsonObject health = JsonObject.EMPTY
+                .with("endpoint", endpoint)
+                .with("health", problem.isEmpty())
+                .with("took", Durations.format(took));
+        return problem.isEmpty() ? health : health.with("error", problem);
+    }
+
+    /** Lists the active alarms, or returns an empty string. As in etcdctl, a space follows each name. */
+    private static String alarmProblem(String endpoint, V3Session session)
+            throws V3CommandException, InterruptedException {
+        try {
+            String names =
+                    session.sendTo(endpoint, V3Method.ALARM.asRead(), AlarmRequest.newBuilder()).getAlarmsList().stream()
+                            .map(alarm -> alarm.getAlarm().name() + " ")
+                            .collect(Collectors.joining());
+            return names.isEmpty() ? "" : "Active Alarm(s): " + names;
+        } catch (EtcdException _) {
+            return "Unable to fetch the alarm list";
+        }
+    }
+
+    private static String message(JsonObject health) {
+        return health.is("health")
+                ? health.text("endpoint")
+                        + " is healthy: successfully committed proposal: took = "
+                        + health.text("took")
+                : health.text("endpoint") + " is unhealthy: failed to commit proposal: " + health.text("error");
+    }
+
+    private static void statusFailed(String endpoint, String problem, V3Session session) {
+        session.console().err().println("Failed to get the status of endpoint " + endpoint + " (" + problem + ")");
+    }
+
+    static void status(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        List<EndpointStatus> all = new ArrayList<>();
+        List<String> endpoints = endpoints(session);
+        for (String endpoint : endpoints) {
+            if (isUnixSocket(endpoint)) {
+                statusFailed(endpoint, NO_UNIX_SOCKETS, session);
+                continue;
+            }
+            try {
+                StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+                all.add(new EndpointStatus(endpoint, status));
+            } catch (EtcdException e) {
+                statusFailed(endpoint, V3Session.problem(e), session);
+            }
+        }
+        V3Output output = session.output();
+        switch (output.format()) {
+            case SIMPLE, TABLE ->
+                output.rows(
+                        List.of(
+                                "endpoint",
+                                "ID",
+                                "version",
+                                "db size",
+                                "is leader",
+                                "is learner",
+                                "raft term",
+                                "raft index",
+                                "raft applied index",
+                                "errors"),
+                        all.stream().map(V3MemberCommands::statusRow).toList());
+            case FIELDS -> all.forEach(one -> statusFields(one, output));
+            case JSON -> output.json(all.stream().map(EndpointStatus::toJson).toList());
+        }
+        if (all.size() < endpoints.size()) {
+            throw new V3CommandException(V3CommandException.FAILED, "");
+        }
+    }
+
+    private static List<String> statusRow(EndpointStatus one) {
+        StatusResponse status = one.status();
+        long id = status.getHeader().getMemberId();
+        return List.of(
+                one.endpoint(),
+                shown(id),
+                status.getVersion(),
+                Sizes.decimalText(status.getDbSize()),
+                Boolean.toString(status.getLeader() == id),
+                Boolean.toString(status.getIsLearner()),
+                Long.toString(status.getRaftTerm()),
+                Long.toString(status.getRaftIndex()),
+                Long.toString(status.getRaftAppliedIndex()),
+                String.join(", ", status.getErrorsList()));
+    }
+
+    private static void statusFields(EndpointStatus one, V3Output output) {
+        StatusResponse status = one.status();
+        output.header(status.getHeader());
+        output.textField("Version", status.getVersion());
+        output.field("DBSize", status.getDbSize());
+        output.field("Leader", Long.toUnsignedString(status.getLeader()));
+        output.field("IsLearner", status.getIsLearner());
+        output.field("RaftIndex", status.getRaftIndex());
+        output.field("RaftTerm", status.getRaftTerm());
+        output.field("RaftAppliedIndex", status.getRaftAppliedIndex());
+        output.field("Errors", "[" + String.join(" ", status.getErrorsList()) + "]");
+        output.textField("Endpoint", one.endpoint());
+        output.line("");
+    }
+
+    static void moveLeader(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        String target = session.arguments()
+                .words(1, "move-leader command needs 1 argument")
+                .getFirst();
+        long id;
+        try {
+            id = Long.parseUnsignedLong(target, 16);
+        } catch (NumberFormatException _) {
+            throw V3CommandException.arguments(V3LeaseCommands.syntax("ParseUint", target));
+        }
+        for (String endpoint : session.endpoints()) {
+            StatusResponse status = session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder());
+            long leader = status.getLeader();
+            if (leader == status.getHeader().getMemberId()) {
+                MoveLeaderResponse response = session.sendTo(
+                        endpoint,
+                        V3Method.MOVE_LEADER,
+                        MoveLeaderRequest.newBuilder().setTargetID(id));
+                session.output()
+                        .doneWithoutFields(response, "Leadership transferred from " + shown(leader) + " to " + shown(id));
+                return;
+            }
+        }
+        throw V3CommandException.arguments(
+                "no leader endpoint given at [" + String.join(" ", session.endpoints()) + "]");
+    }
+}

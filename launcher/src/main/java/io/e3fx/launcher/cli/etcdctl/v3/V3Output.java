@@ -1,0 +1,192 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
+import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.messages.ResponseHeader;
+import io.e3fx.messages.ResponseOp;
+import io.e3fx.text.GoFormat;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Prints responses in one of etcdctl's formats. */
+final class V3Output {
+
+    /** The formats of {@code -w}. */
+    enum Format {
+        SIMPLE,
+        FIELDS,
+        JSON,
+        TABLE
+    }
+
+    /** The names of a transaction's responses in etcdctl's JSON, which are those of Go's types. */
+    private static final Map<String, String> OPERATIONS = Map.of(
+            "response_put", "ResponsePut",
+            "response_range", "ResponseRange",
+            "response_delete_range", "ResponseDeleteRange");
+
+    private final Console console;
+    private final Format format;
+
+    private V3Output(Console console, Format format) {
+        this.console = console;
+        this.format = format;
+    }
+
+    static V3Output of(Console console, String format) throws V3CommandException {
+        for (Format known : Format.values()) {
+            if (known.name().toLowerCase(Locale.ROOT).equals(format)) {
+                return new V3Output(console, known);
+            }
+        }
+        throw new V3CommandException(
+                V3CommandException.NOT_SUPPORTED,
+                format.equals("protobuf") ? "protobuf not supported as output format" : "unsupported output format");
+    }
+
+    Format format() {
+        return format;
+    }
+
+    boolean isSimple() {
+        return format == Format.SIMPLE;
+    }
+
+    void line(String line) {
+        console.out().println(line);
+    }
+
+    /** Prints raw bytes without decoding them. */
+    void line(byte[] line) {
+        console.out().write(line, 0, line.length);
+        console.out().println();
+    }
+
+    /** One line of {@code -w fields}. */
+    void field(String name, Object value) {
+        line("\"" + name + "\" : " + value);
+    }
+
+    void textField(String name, String value) {
+        bytesField(name, ByteString.copyFromUtf8(value));
+    }
+
+    void bytesField(String name, ByteString value) {
+        field(name, GoFormat.quoted(value.toByteArray()));
+    }
+
+    /** Prints the response header in the {@code -w fields} format. */
+    void header(ResponseHeader header) {
+        field("ClusterID", Long.toUnsignedString(header.getClusterId()));
+        field("MemberID", Long.toUnsignedString(header.getMemberId()));
+        field("Revision", header.getRevision());
+        field("RaftTerm", header.getRaftTerm());
+    }
+
+    void json(Message message) {
+        json(toJson(message));
+    }
+
+    void json(JsonObject object) {
+        line(object.toString());
+    }
+
+    void json(List<JsonObject> objects) {
+        line(JsonStyle.GO.write(objects));
+    }
+
+    /** Prints a response that only acknowledges success. The simple format prints the given text instead. */
+    void done(Message response, String messageText) throws V3CommandException {
+        switch (format) {
+            case SIMPLE -> line(messageText);
+            case FIELDS ->
+                header((ResponseHeader)
+                        response.getField(response.getDescriptorForType().findFieldByName("header")));
+            case JSON -> json(response);
+            case TABLE -> throw unsupported();
+        }
+    }
+
+    /** Prints an acknowledgement for which etcdctl does not support {@code -w fields}. */
+    void doneWithoutFields(Message response, String messageText) throws V3CommandException {
+        if (format == Format.FIELDS) {
+            throw unsupported();
+        }
+        done(response, messageText);
+    }
+
+    V3CommandException unsupported() {
+        return new V3CommandException(
+                V3CommandException.NOT_SUPPORTED,
+                format.name().toLowerCase(Locale.ROOT) + " not supported as output format");
+    }
+
+    /** Rows as {@code simple} or {@code table}. */
+    void rows(List<String> headings, List<List<String>> rows) {
+        if (isSimple()) {
+            rows.forEach(row -> line(String.join(", ", row)));
+            return;
+        }
+        List<Integer> widths = new ArrayList<>();
+        for (int column = 0; column < headings.size(); column++) {
+            int width = headings.get(column).length();
+            for (List<String> row : rows) {
+                width = Math.max(width, row.get(column).length());
+            }
+            widths.add(width);
+        }
+        String rule = widths.stream().map(width -> "-".repeat(width + 2)).collect(Collectors.joining("+", "+", "+"));
+        line(rule);
+        line(row(headings, widths, 2));
+        line(rule);
+        rows.forEach(row -> line(row(row, widths, 1)));
+        line(rule);
+    }
+
+    /** Formats a table row: right-aligned if {@code part} is 1, centred and in upper case if it is 2. */
+    private static String row(List<String> texts, List<Integer> widths, int part) {
+        return IntStream.range(0, texts.size())
+                .mapToObj(column -> {
+                    String text =
+                            part == 1 ? texts.get(column) : texts.get(column).toUpperCase(Locale.ROOT);
+                    int missing = widths.get(column) - text.length();
+                    int before = missing / part;
+                    return " ".repeat(before + 1) + text + " ".repeat(missing - before + 1);
+                })
+                .collect(Collectors.joining("|", "|", "|"));
+    }
+
+    /** A message as Go's {@code json.Marshal} writes it: enums and 64-bit integers are numbers. */
+    static JsonObject toJson(Message message) {
+        JsonObject json = JsonObject.EMPTY;
+        for (Map.Entry<FieldDescriptor, Object> set : message.getAllFields().entrySet()) {
+            String name = set.getKey().getName();
+            json = json.with(OPERATIONS.getOrDefault(name, name), toJson(set.getKey(), set.getValue()));
+        }
+        return message instanceof ResponseOp ? JsonObject.EMPTY.with("Response", json) : json;
+    }
+
+    private static Object toJson(FieldDescriptor field, Object value) {
+        return switch (value) {
+            case Message part -> toJson(part);
+            case List<?> list ->
+                list.stream().map(element -> toJson(field, element)).toList();
+            case ByteString bytes -> Base64.getEncoder().encodeToString(bytes.toByteArray());
+            case EnumValueDescriptor constant -> constant.getNumber();
+            case Long number
+            when field.getType() == FieldDescriptor.Type.UINT64 -> new BigInteger(Long.toUnsignedString(number));
+            default -> value;
+        };
+    }
+}

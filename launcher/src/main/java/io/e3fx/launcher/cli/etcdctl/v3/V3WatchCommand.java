@@ -1,0 +1,97 @@
+package io.e3fx.launcher.cli.etcdctl.v3;
+
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.messages.WatchCreateRequest;
+import io.e3fx.messages.WatchRequest;
+import io.e3fx.messages.WatchResponse;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code watch}: prints changes until Ctrl+C, failing over to another member if necessary. */
+final class V3WatchCommand {
+
+    private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
+
+    private final KeyOutput output;
+    private final V3Session session;
+
+    /** The start revision advances as events are printed, so sending this request again resumes the watch. */
+    private final WatchCreateRequest.Builder request;
+
+    private V3WatchCommand(V3Session session, WatchCreateRequest.Builder request) {
+        this.session = session;
+        this.output = KeyOutput.of(session);
+        this.request = request;
+    }
+
+    static void run(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
+        V3Arguments arguments = session.arguments();
+        if (arguments.parsed().originalArgs().contains("--")) {
+            throw V3CommandException.arguments("running a command for each event is not supported by e3fx");
+        }
+        List<String> words = arguments.words();
+        if (words.isEmpty()) {
+            throw V3CommandException.arguments("bad number of arguments");
+        }
+        if (words.size() > 1 && arguments.is(V3Flag.PREFIX)) {
+            throw V3CommandException.arguments("`range_end` and `--prefix` are mutually exclusive");
+        }
+        V3Arguments.Range range = arguments.range(words);
+        WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder()
+                .setKey(range.key())
+                .setRangeEnd(range.end())
+                .setStartRevision(arguments.number(V3Flag.REV))
+                .setPrevKv(arguments.is(V3Flag.PREV_KV));
+        new V3WatchCommand(session, request).follow();
+    }
+
+    /** Resumes a lost stream at the next member; fails when no member opens one. */
+    private void follow() throws EtcdException, V3CommandException, InterruptedException {
+        while (true) {
+            try (V3Stream<WatchResponse> stream =
+                    session.open(V3Method.WATCH, WatchRequest.newBuilder().setCreateRequest(request))) {
+                Optional<WatchResponse> response = Optional.of(stream.first());
+                while (response.isPresent()) {
+                    show(response.get());
+                    response = next(stream);
+                }
+            }
+        }
+    }
+
+    /** Joins the fragments of a large response; absent when the stream has ended or is lost. */
+    private static Optional<WatchResponse> next(V3Stream<WatchResponse> stream)
+            throws EtcdException, InterruptedException {
+        WatchResponse.Builder whole = WatchResponse.newBuilder();
+        try {
+            for (Optional<WatchResponse> part = stream.next(); part.isPresent(); part = stream.next()) {
+                whole.mergeFrom(part.get());
+                if (!part.get().getFragment()) {
+                    return Optional.of(whole.build());
+                }
+            }
+            return Optional.empty();
+        } catch (UnavailableException _) {
+            return Optional.empty();
+        }
+    }
+
+    private void show(WatchResponse response) throws V3CommandException {
+        if (response.getCanceled()) {
+            String reason = response.getCompactRevision() > 0 ? COMPACTED : response.getCancelReason();
+            session.console().err().println("watch was canceled (" + reason + ")");
+            output.events(response);
+            throw new V3CommandException(V3CommandException.CANCELLED_BY_SERVER, "watch is canceled by the server");
+        }
+        if (response.getEventsCount() > 0) {
+            output.events(response);
+            // The header's revision is ahead of the events while the watch catches up.
+            request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
+        } else if (request.getStartRevision() == 0) {
+            request.setStartRevision(response.getHeader().getRevision() + 1);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.e3fx.launcher.cli.members;
+
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.Parameters;
+
+/** {@code e3fx start|stop|kill|pause|resume MEMBER…}: sends a command to the cluster's owner process. */
+public final class LifecycleCommand extends MemberCommand {
+
+    public enum Kind {
+        START("Start stopped members and wait until they are ready."),
+        STOP("Stop members gracefully, and kill them if they do not exit in time."),
+        KILL("Kill members to simulate a crash (SIGKILL)."),
+        PAUSE("Pause members (SIGSTOP): their processes remain but do not respond."),
+        RESUME("Resume paused members (SIGCONT).");
+
+        private final String description;
+
+        Kind(String description) {
+            this.description = description;
+        }
+
+        List<ClusterCommand> commands(List<String> members) {
+            return switch (this) {
+                case START -> List.of(new ClusterCommand.Start(members));
+                case STOP -> each(members, ClusterCommand.Stop::new);
+                case KILL -> each(members, ClusterCommand.Kill::new);
+                case PAUSE -> each(members, ClusterCommand.Pause::new);
+                case RESUME -> each(members, ClusterCommand.Resume::new);
+            };
+        }
+
+        private static List<ClusterCommand> each(List<String> members, Function<String, ClusterCommand> command) {
+            return members.stream().map(command).toList();
+        }
+
+        public String commandName() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final Kind kind;
+
+    @Parameters(arity = "1..*", paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+    private List<String> members = new ArrayList<>();
+
+    private LifecycleCommand(CommandContext context, Kind kind) {
+        super(context);
+        this.kind = kind;
+    }
+
+    public static CommandLine commandLine(CommandContext context, Kind kind) {
+        CommandLine line = new CommandLine(new LifecycleCommand(context, kind));
+        String name = kind.commandName();
+        line.getCommandSpec().name(name);
+        line.getCommandSpec()
+                .usageMessage()
+                .description(kind.description)
+                .footer("", "Examples:", "  e3fx " + name + " etcd2", "  e3fx " + name + " -c demo etcd1 etcd3");
+        return line;
+    }
+
+    @Override
+    void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
+        for (String member : members) {
+            MemberNames.require(status, member);
+        }
+        for (String member : members) {
+            checkProcessState(status, member);
+        }
+        for (ClusterCommand command : kind.commands(members)) {
+            send(known, command);
+        }
+    }
+
+    private void checkProcessState(ClusterStatus status, String member) throws CommandFailure {
+        boolean hasProcess =
+                MemberNames.require(status, member).state().processId().isPresent();
+        boolean needsProcess = switch (kind) {
+            case START, STOP -> false;
+            case KILL, PAUSE, RESUME -> true;
+        };
+        if (needsProcess && !hasProcess && status.isRunning()) {
+            throw notRunning(member);
+        }
+        if (kind == Kind.RESUME && MemberNames.require(status, member).state() instanceof ProcessState.Up) {
+            throw new CommandFailure(ExitCode.FAILED, member + " is not paused");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.e3fx.launcher.cli.members;
+
+import io.e3fx.launcher.cli.command.ClusterOption;
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** A command that acts on members of a local cluster. */
+@Command(
+        exitCodeListHeading = "%nExit statuses:%n",
+        exitCodeList = {
+            "0:done",
+            "1:the command failed, or the member or cluster does not exist",
+            "2:invalid arguments",
+            "3:the cluster is not running"
+        })
+abstract class MemberCommand implements Callable<Integer> {
+
+    final CommandContext context;
+
+    @Mixin
+    private final ClusterOption cluster = new ClusterOption();
+
+    MemberCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    /** Checks the options before the cluster is looked up. */
+    void validate() {}
+
+    abstract void run(KnownCluster known, ClusterStatus status)
+            throws CommandFailure, ClusterException, InterruptedException, IOException;
+
+    @Override
+    public final Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
+        validate();
+        KnownCluster known = context.existing(cluster.name());
+        run(known, known.readStatus());
+        return ExitCode.OK;
+    }
+
+    /** Sends the request to the cluster's owner, and prints the result. */
+    final void send(KnownCluster known, ClusterCommand command) throws ClusterException, InterruptedException {
+        context.console().out().println(known.execute(command, NodeRuntime.find()));
+    }
+
+    static void requireRunning(KnownCluster known, ClusterStatus status) throws CommandFailure {
+        if (!status.isRunning()) {
+            throw CommandFailure.notRunning(known);
+        }
+    }
+
+    /**
+     * Returns the named member, which must be running and not paused.
+     *
+     * @throws CommandFailure otherwise, with a suggested fix
+     */
+    static ClusterStatus.ObservedMember requireUp(KnownCluster known, ClusterStatus status, String name) throws CommandFailure {
+        ClusterStatus.ObservedMember member = MemberNames.require(status, name);
+        requireRunning(known, status);
+        return switch (member.state()) {
+            case ProcessState.Up _ -> member;
+            case ProcessState.Paused _ ->
+                throw new CommandFailure(
+                        ExitCode.FAILED, name + " is paused: resume it with 'e3fx resume " + name + "'");
+            case ProcessState.Stopped _, ProcessState.Failed _ -> throw notRunning(name);
+        };
+    }
+
+    static CommandFailure notRunning(String member) {
+        return new CommandFailure(
+                ExitCode.FAILED, member + " is not running: start it with 'e3fx start " + member + "'");
+    }
+}

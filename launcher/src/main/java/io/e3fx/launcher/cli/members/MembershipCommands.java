@@ -1,0 +1,114 @@
+package io.e3fx.launcher.cli.members;
+
+import io.e3fx.launcher.cli.command.CommandContext;
+import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cli.command.YesOption;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.ClusterStatus;
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code e3fx add|remove|wipe}: changes the members of a running cluster. */
+public final class MembershipCommands {
+
+    private MembershipCommands() {}
+
+    /** A command that deletes a member's data, after confirmation. */
+    abstract static class Destructive extends MemberCommand {
+
+        @Mixin
+        private final YesOption yes = new YesOption();
+
+        @Parameters(paramLabel = "MEMBER", description = "Member name, such as etcd2.")
+        private String member = "";
+
+        private final Function<String, ClusterCommand> command;
+
+        Destructive(CommandContext context, Function<String, ClusterCommand> command) {
+            super(context);
+            this.command = command;
+        }
+
+        @Override
+        final void run(KnownCluster known, ClusterStatus status)
+                throws CommandFailure, ClusterException, InterruptedException, IOException {
+            var _ = MemberNames.require(status, member);
+            requireRunning(known, status);
+            yes.confirm(context, "the data of member " + member);
+            send(known, command.apply(member));
+        }
+    }
+
+    /** {@code e3fx add}. */
+    @Command(
+            name = "add",
+            description = {
+                "Add a member to a running cluster and wait until it is ready.",
+                "As in etcd, all other members must be healthy and connected for at least 5 s."
+            },
+            footer = {"", "Examples:", "  e3fx add", "  e3fx add -c demo --name spare"})
+    public static final class Add extends MemberCommand {
+
+        @Option(
+                names = "--name",
+                paramLabel = "NAME",
+                description = "Member name (default: the first unused of etcd1, etcd2, …).")
+        private Optional<String> name = Optional.empty();
+
+        public Add(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
+            requireRunning(known, status);
+            if (name.isPresent() && !ClusterName.isValid(name.get())) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "invalid member name '" + name.get() + "': use letters, digits, dots, underscores and hyphens");
+            }
+            send(known, new ClusterCommand.Add(name));
+        }
+    }
+
+    /** {@code e3fx remove MEMBER}. */
+    @Command(
+            name = "remove",
+            description = {
+                "Remove a member from a running cluster and delete its data.",
+                "A majority of the other members must be healthy. The last member cannot be removed."
+            },
+            footer = {"", "Examples:", "  e3fx remove etcd4", "  e3fx remove -c demo etcd1 --yes"})
+    public static final class Remove extends Destructive {
+
+        public Remove(CommandContext context) {
+            super(context, ClusterCommand.Remove::new);
+        }
+    }
+
+    /** {@code e3fx wipe MEMBER}. */
+    @Command(
+            name = "wipe",
+            description = {
+                "Delete a member's data and re-add the member with a new ID.",
+                "Waits until it has caught up. All other members must be healthy."
+            },
+            footer = {"", "Examples:", "  e3fx wipe etcd2", "  e3fx wipe -c demo etcd1 --yes"})
+    public static final class Wipe extends Destructive {
+
+        public Wipe(CommandContext context) {
+            super(context, ClusterCommand.Wipe::new);
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.e3fx.launcher.cluster.files;
+
+import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterInUseException;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.client.transport.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The launcher's files in a cluster's directory. Each is written atomically.
+ * <ul>
+ * <li>{@code cluster.json}: the members' names and ports; stored twice, because the cluster is unusable without it
+ * <li>{@code processes.json}: each member's most recent process
+ * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
+ * <li>{@code owner}: the PID of the owner process, and the client URLs
+ * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user
+ * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
+ * <li>{@code lock}: locked by the process that owns the cluster
+ * </ul>
+ */
+public final class ClusterFiles {
+
+    private final Path folder;
+    private final Path state;
+    private final Path copy;
+    private final Path processes;
+    private final Path detachedMarker;
+    private final Path owner;
+    private final Path commandPortFile;
+    private final Path lock;
+    private final Path initialSnapshot;
+
+    public ClusterFiles(Path folder) {
+        this.folder = folder;
+        this.state = folder.resolve("cluster.json");
+        this.copy = folder.resolve("cluster.json.copy");
+        this.processes = folder.resolve("processes.json");
+        this.detachedMarker = folder.resolve("stay");
+        this.owner = folder.resolve("owner");
+        this.commandPortFile = folder.resolve("orders");
+        this.lock = folder.resolve("lock");
+        this.initialSnapshot = folder.resolve("initial.snap");
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
+    /** Returns the parent directory, which contains all clusters. */
+    public Path clusters() {
+        return OtherClusterPorts.clusters(folder);
+    }
+
+    public Path lock() {
+        return lock;
+    }
+
+    public Path detachedMarker() {
+        return detachedMarker;
+    }
+
+    public Path initialSnapshot() {
+        return initialSnapshot;
+    }
+
+    public Path commandPortFile() {
+        return commandPortFile;
+    }
+
+    /** Returns whether the cluster record exists, even if it is corrupt. */
+    public boolean exists() {
+        return Files.exists(state) || Files.exists(copy);
+    }
+
+    /** Returns the paths of both copies of the cluster record. */
+    public Set<Path> recordFiles() {
+        return Set.of(state, copy);
+    }
+
+    /**
+     * Reads the cluster record.
+     *
+     * @return empty if the cluster was never created
+     * @throws ClusterException if the record exists but neither copy is readable
+     */
+    public Optional<ClusterRecord> record() throws ClusterException {
+        if (!exists()) {
+            return Optional.empty();
+        }
+        for (Path file : List.of(state, copy)) {
+            try {
+                return Optional.of(ClusterRecordCodec.parse(Files.readString(file)));
+            } catch (IOException | IllegalArgumentException _) {
+                // This copy is corrupt or missing; the other one is probably intact.
+            }
+        }
+        throw new ClusterException(
+                "the cluster file " + state + " is corrupt: restore the members' ports in it, or delete the directory "
+                        + state.getParent() + " with all its data");
+    }
+
+    public void save(ClusterRecord cluster) throws IOException {
+        String text = ClusterRecordCodec.render(cluster);
+        AtomicFile.write(copy, text);
+        AtomicFile.write(state, text);
+    }
+
+    /** Reads the process table. It only serves to find processes, so a missing or corrupt file counts as empty. */
+    public ProcessTable runs() {
+        try {
+            return ProcessTable.parse(Files.readString(processes));
+        } catch (IOException | IllegalArgumentException _) {
+            return ProcessTable.EMPTY;
+        }
+    }
+
+    /** Returns the recorded member processes that are still alive. */
+    public List<ProcessHandle> runningProcesses() {
+        return runs().runs().values().stream()
+                .flatMap(run -> run.process().find().stream())
+                .toList();
+    }
+
+    public void saveRuns(ProcessTable runs) throws IOException {
+        AtomicFile.write(processes, runs.render());
+    }
+
+    /** Returns whether the cluster is detached, so that the members outlive their owner. */
+    public boolean isDetached() {
+        return Files.exists(detachedMarker);
+    }
+
+    public void markDetached() throws IOException {
+        AtomicFile.write(detachedMarker, "While this file exists, the members keep running after their owner process exits.\n");
+    }
+
+    public void clearDetached() throws IOException {
+        Files.deleteIfExists(detachedMarker);
+    }
+
+    /** Records this process as the owner, for other processes that find the cluster locked. */
+    public void saveOwner(List<Endpoint> endpoints) throws IOException {
+        String urls = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        AtomicFile.write(owner, ProcessHandle.current().pid() + "\n" + urls + "\n");
+    }
+
+    /** Returns whether an owner is recorded. It may have been killed since. */
+    public boolean hasOwner() {
+        return Files.exists(owner);
+    }
+
+    /** Returns the PID of the recorded owner, which may have been killed since. */
+    public OptionalLong ownerPid() {
+        try {
+            return OptionalLong.of(Long.parseLong(Files.readAllLines(owner).getFirst()));
+        } catch (IOException | NumberFormatException | NoSuchElementException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    public void removeOwner() throws IOException {
+        Files.deleteIfExists(owner);
+    }
+
+    /** The exception for a cluster that another process runs. */
+    public ClusterInUseException inUse() {
+        try {
+            List<String> lines = Files.readAllLines(owner);
+            if (lines.size() >= 2) {
+                List<Endpoint> endpoints = Endpoint.parseList(lines.get(1));
+                return new ClusterInUseException(
+                        ClusterRejection.of(ClusterRejection.Reason.IN_USE, lines.getFirst(), lines.get(1)), endpoints);
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            // An owner that has just started has not written the file yet.
+        }
+        return new ClusterInUseException(ClusterRejection.of(ClusterRejection.Reason.BEING_STARTED), List.of());
+    }
+}

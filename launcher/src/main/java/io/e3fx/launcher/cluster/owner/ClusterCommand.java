@@ -1,0 +1,70 @@
+package io.e3fx.launcher.cluster.owner;
+
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A command to the owner of a local cluster. Immutable. */
+public sealed interface ClusterCommand {
+
+    /** Executes commands. Thread-safe. */
+    @FunctionalInterface
+    interface Receiver {
+        /** Blocks until the command has completed. The result and the exception's message are sentences for the user. */
+        String executeCommand(ClusterCommand order) throws ClusterException, InterruptedException;
+    }
+
+    /**
+     * Starts stopped members. All are started before any is awaited, because they may need each other for a quorum.
+     *
+     * @param members not empty
+     */
+    record Start(List<String> members) implements ClusterCommand {
+        public Start {
+            members = List.copyOf(members);
+            if (members.isEmpty()) {
+                throw new IllegalArgumentException("no member to start");
+            }
+        }
+    }
+
+    /** Starts a member after a delay, unless a {@link Start} names it first or the owner exits. Returns at once. */
+    record StartAfter(String member, Duration delay) implements ClusterCommand {}
+
+    /** Stops a member gracefully, and kills it after a timeout. */
+    record Stop(String member) implements ClusterCommand {}
+
+    /** Kills a member to simulate a crash. */
+    record Kill(String member) implements ClusterCommand {}
+
+    /** Suspends a member's process with SIGSTOP. */
+    record Pause(String member) implements ClusterCommand {}
+
+    /** Resumes a paused member with SIGCONT. */
+    record Resume(String member) implements ClusterCommand {}
+
+    /** Transfers leadership to a member, and waits until it is the leader. */
+    record Lead(String member) implements ClusterCommand {}
+
+    /** Temporarily drops all traffic between a member and its peers. */
+    record Isolate(String member, Duration duration) implements ClusterCommand {}
+
+    /** Temporarily delays all traffic between a member and its peers. */
+    record Slow(String member, Duration by, Duration duration) implements ClusterCommand {}
+
+    /** Clears the injected faults of one member, or of all members if none is given. */
+    record Heal(Optional<String> member) implements ClusterCommand {}
+
+    /** Adds a member with the given or the next unused name, and waits until it is ready. */
+    record Add(Optional<String> name) implements ClusterCommand {}
+
+    /** Removes a member and deletes its data. */
+    record Remove(String member) implements ClusterCommand {}
+
+    /** Removes a member, deletes its data, and adds it again with a new ID. */
+    record Wipe(String member) implements ClusterCommand {}
+
+    /** Stops all members and clears the detached marker. */
+    record Down() implements ClusterCommand {}
+}

@@ -1,0 +1,78 @@
+package io.e3fx.launcher.cluster.ports;
+
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * A block of free loopback ports that no other reservation gets, in any process. Members bind their ports seconds after
+ * they were chosen, so a check alone would let two clusters choose the same ones. The lock is a socket on the block's
+ * last port: it needs no shared file and ends with the process.
+ */
+public final class PortReservation implements AutoCloseable {
+
+    /** All blocks are below the ephemeral range, where an outgoing connection could take a port. */
+    private static final int FIRST_PORT = 10_000;
+
+    private static final int BLOCK_PORTS = 100;
+    static final int BLOCKS = 70;
+
+    private final ServerSocket lock;
+    private final int basePort;
+
+    private PortReservation(ServerSocket lock, int basePort) {
+        this.lock = lock;
+        this.basePort = basePort;
+    }
+
+    /**
+     * Reserves a block until {@link #close}.
+     *
+     * @throws ClusterException when none is free
+     */
+    public static PortReservation take() throws ClusterException {
+        return take(ThreadLocalRandom.current().nextInt(BLOCKS));
+    }
+
+    /** Reserves a block, starting the search at the given one. */
+    static PortReservation take(int firstBlock) throws ClusterException {
+        for (int i = 0; i < BLOCKS; i++) {
+            try {
+                return reserve(FIRST_PORT + (firstBlock + i) % BLOCKS * BLOCK_PORTS);
+            } catch (IOException _) {
+                // Reserved, or another program uses one of its ports.
+            }
+        }
+        throw new ClusterException("no " + BLOCK_PORTS + " consecutive ports are free from " + FIRST_PORT + " to "
+                + (FIRST_PORT + BLOCKS * BLOCK_PORTS - 1));
+    }
+
+    private static PortReservation reserve(int basePort) throws IOException {
+        int lastPort = basePort + BLOCK_PORTS - 1;
+        ServerSocket lock = bind(lastPort);
+        try {
+            for (int port = basePort; port < lastPort; port++) {
+                bind(port).close();
+            }
+            return new PortReservation(lock, basePort);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static ServerSocket bind(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"));
+    }
+
+    public int basePort() {
+        return basePort;
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

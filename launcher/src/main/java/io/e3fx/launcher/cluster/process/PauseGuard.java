@@ -1,0 +1,43 @@
+package io.e3fx.launcher.cluster.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Resumes a paused member if its owner dies. A paused member cannot detect that its owner is gone; once resumed, it
+ * exits like the others. The guard is a shell that waits for EOF on a pipe from this process.
+ */
+public final class PauseGuard implements AutoCloseable {
+
+    /** Closing the guard kills the shell, so EOF on the pipe can only mean that this process was killed. */
+    private static final String SCRIPT = "read -r _ || [ -e \"$2\" ] || kill -CONT \"$1\"";
+
+    private final Process shell;
+
+    private PauseGuard(Process shell) {
+        this.shell = shell;
+    }
+
+    /**
+     * Starts guarding the process.
+     *
+     * @param detachedMarker the detached marker; while it exists, a paused member remains paused
+     * @throws IOException if the shell cannot be started
+     */
+    public static PauseGuard over(long pid, Path detachedMarker) throws IOException {
+        List<String> command = new ArrayList<>(DetachedProcess.commandPrefix());
+        command.addAll(List.of("sh", "-c", SCRIPT, "e3fx-paused", Long.toString(pid), detachedMarker.toString()));
+        return new PauseGuard(new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start());
+    }
+
+    /** Stops the guard, after the process was resumed or has exited. */
+    @Override
+    public void close() {
+        shell.destroyForcibly();
+    }
+}

@@ -1,0 +1,32 @@
+package io.e3fx.launcher.cluster.process;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Distinguishes a process from a later one that reuses its PID. Immutable.
+ *
+ * @param startedAt the start time in millisecond precision; the reported value changes if the system clock is adjusted
+ * @param startTime a start time that is independent of the clock, if available; see {@link ProcessStartTime}
+ */
+public record ProcessIdentity(long pid, Instant startedAt, Optional<String> startTime) {
+
+    public ProcessIdentity {
+        startedAt = Instant.ofEpochMilli(startedAt.toEpochMilli());
+    }
+
+    /** Returns the identity of a running process. An unknown start time is recorded as the epoch. */
+    public static ProcessIdentity of(ProcessHandle process) {
+        return new ProcessIdentity(
+                process.pid(), process.info().startInstant().orElse(Instant.EPOCH), ProcessStartTime.of(process.pid()));
+    }
+
+    /** The process, if it still runs. */
+    public Optional<ProcessHandle> find() {
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> matches(of(process)));
+    }
+
+    private boolean matches(ProcessIdentity now) {
+        return startTime.isPresent() ? startTime.equals(now.startTime) : startedAt.equals(now.startedAt);
+    }
+}

@@ -1,0 +1,99 @@
+package io.e3fx.launcher.cluster.process;
+
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** The state of a local member's process. Immutable. */
+public sealed interface ProcessState {
+
+    /** Absent if there is no process. */
+    default Optional<Long> processId() {
+        return switch (this) {
+            case Up up -> Optional.of(up.pid());
+            case Paused(long pid) -> Optional.of(pid);
+            case Stopped _, Failed _ -> Optional.empty();
+        };
+    }
+
+    /** The process was never started, or exited on request or with its owner. */
+    record Stopped() implements ProcessState {}
+
+    /** The process exists and is not paused. Only its owner distinguishes the cases; other processes see {@link Running}. */
+    sealed interface Up extends ProcessState {
+        long pid();
+    }
+
+    /** The member has not been ready since it was started or resumed. */
+    record Starting(long pid) implements Up {}
+
+    /** The member may have lost its leader since it started: poll it to learn whether it is ready. */
+    record Running(long pid) implements Up {}
+
+    /** The app has requested a stop or a kill, which has not completed. */
+    record Stopping(long pid) implements Up {}
+
+    /** The process is suspended (SIGSTOP). */
+    record Paused(long pid) implements ProcessState {}
+
+    /**
+     * The process exited unexpectedly or could not be started.
+     *
+     * @param exitCode the exit status, which on POSIX systems is 128 plus the signal number after a signal; empty if
+     *     another owner started the process
+     * @param blocker the reason why the process could not be started, if known
+     */
+    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker) implements ProcessState {
+        /** The exit status that shells use for a process that could not be started. */
+        public static final int NOT_STARTED = 127;
+
+        private static final int KILLED = 137;
+
+        /** Marks a line of a member's everyday life. */
+        private static final String INFO_LEVEL = " INFO ";
+
+        public Failed {
+            lastLogLines = List.copyOf(lastLogLines);
+        }
+
+        public Failed(OptionalInt exitCode, List<String> lastLogLines) {
+            this(exitCode, lastLogLines, Optional.empty());
+        }
+
+        public static Failed notStarted(ClusterRejection blocker) {
+            return new Failed(OptionalInt.of(NOT_STARTED), List.of(blocker.message()), Optional.of(blocker));
+        }
+
+        /** Describes the failure of the named member, including the cause if known. */
+        public String message(String member) {
+            return member + " " + end(exitCode)
+                    + failureMessage().map(line -> ": " + line).orElse("");
+        }
+
+        /** Returns the log line that explains the exit. Empty if the process was killed or logged no cause. */
+        public Optional<String> failureMessage() {
+            return exitCode.equals(OptionalInt.of(KILLED)) || lastLogLines.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(lastLogLines.getLast()).filter(line -> !line.contains(INFO_LEVEL));
+        }
+
+        /** How a process ended, to be put behind its member's name. */
+        static String end(OptionalInt exitCode) {
+            if (exitCode.isEmpty()) {
+                return "exited";
+            }
+            return switch (exitCode.getAsInt()) {
+                case NOT_STARTED -> "could not be started";
+                case KILLED -> "was killed";
+                default -> "exited with status " + exitCode.getAsInt();
+            };
+        }
+
+        /** Describes the failure in one line that includes the path of the member's log. */
+        public String explain(MemberLayout member) {
+            return message(member.name()) + " (log: " + member.logFile() + ")";
+        }
+    }
+}

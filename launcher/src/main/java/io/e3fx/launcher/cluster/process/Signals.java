@@ -1,0 +1,104 @@
+package io.e3fx.launcher.cluster.process;
+
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Sends SIGSTOP and SIGCONT, for which Java has no API. */
+public final class Signals {
+
+    /** The maximum wait for all threads to stop; far longer than any system needs. */
+    private static final Duration STOPPING = Duration.ofSeconds(5);
+
+    private static final Duration STOPPING_PAUSE = Duration.ofMillis(2);
+
+    private Signals() {}
+
+    static boolean canPause() {
+        return !System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("win");
+    }
+
+    /** Suspends a process until {@link #resume}, and waits for all of its threads to stop. */
+    public static void pause(long pid) throws ClusterException, InterruptedException {
+        send("-STOP", pid);
+        long end = System.nanoTime() + STOPPING.toNanos();
+        while (!areThreadsPaused(pid) && System.nanoTime() < end) {
+            Thread.sleep(STOPPING_PAUSE);
+        }
+    }
+
+    /**
+     * Returns whether all threads have stopped, or true if that cannot be determined. On a busy machine a thread may
+     * keep running briefly after the signal.
+     */
+    private static boolean areThreadsPaused(long pid) {
+        Path threads = Path.of("/proc", Long.toString(pid), "task");
+        if (!Files.isDirectory(threads)) {
+            return true;
+        }
+        try (Stream<Path> each = Files.list(threads)) {
+            for (Path thread : each.toList()) {
+                if (!stateInProc(Files.readString(thread.resolve("stat"))).equals("T")) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException _) {
+            return false; // A thread has just exited.
+        }
+    }
+
+    public static void resume(long pid) throws ClusterException, InterruptedException {
+        send("-CONT", pid);
+    }
+
+    /** Returns whether the process is suspended, no matter by whom; false if that cannot be determined. */
+    public static boolean isPaused(long pid) {
+        Path stat = Path.of("/proc", Long.toString(pid), "stat");
+        try {
+            return Files.exists(stat)
+                    ? stateInProc(Files.readString(stat)).equals("T")
+                    : canPause() && stateByPs(pid).startsWith("T");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Extracts the state field. It follows the program name, which is in parentheses and may contain any character. */
+    private static String stateInProc(String stat) {
+        int end = stat.lastIndexOf(") ");
+        return end < 0 ? "" : stat.substring(end + 2, Math.min(stat.length(), end + 3));
+    }
+
+    private static String stateByPs(long pid) throws IOException {
+        Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", Long.toString(pid))
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (BufferedReader lines = ps.inputReader()) {
+            String state = lines.readLine();
+            return state == null ? "" : state.trim();
+        }
+    }
+
+    private static void send(String signal, long pid) throws ClusterException, InterruptedException {
+        if (!canPause()) {
+            throw new ClusterException("pausing a process is not supported on this system");
+        }
+        try {
+            Process kill = new ProcessBuilder("sh", "-c", "kill " + signal + " " + pid)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (kill.waitFor() != 0) {
+                throw new ClusterException("cannot signal process " + pid + ": it has exited");
+            }
+        } catch (IOException e) {
+            throw new ClusterException("cannot run 'sh': " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.e3fx.launcher.cluster.spec;
+
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.AccessDeniedException;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Thrown when an operation on a local cluster fails. The one-line message gives the user the cause and a fix. */
+public sealed class ClusterException extends Exception permits ClusterInUseException, NotRunningException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Optional<ClusterRejection> rejection;
+
+    public ClusterException(String message) {
+        super(message);
+        rejection = Optional.empty();
+    }
+
+    public ClusterException(String message, Throwable cause) {
+        super(message, cause);
+        rejection = Optional.empty();
+    }
+
+    public ClusterException(ClusterRejection rejection) {
+        super(rejection.message());
+        this.rejection = Optional.of(rejection);
+    }
+
+    public ClusterException(ClusterRejection rejection, Throwable cause) {
+        super(rejection.message(), cause);
+        this.rejection = Optional.of(rejection);
+    }
+
+    /** Returns the structured reason, for callers that supply their own text. Rare failures have only a message. */
+    public Optional<ClusterRejection> rejection() {
+        return rejection;
+    }
+
+    /** Describes an I/O error for the user, adding the cause if the exception's message is only a path. */
+    public static String reason(IOException e) {
+        return switch (e) {
+            case AccessDeniedException denied -> denied.getFile() + ": permission denied";
+            case FileAlreadyExistsException there -> there.getFile() + " is not a directory";
+            case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
+            case FileSystemException other when other.getReason() != null -> other.getFile() + ": " + other.getReason();
+            default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        };
+    }
+}

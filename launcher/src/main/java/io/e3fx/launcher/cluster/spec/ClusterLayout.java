@@ -1,0 +1,70 @@
+package io.e3fx.launcher.cluster.spec;
+
+import io.e3fx.client.transport.Endpoint;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.stream.Collectors;
+
+/**
+ * The directory of a local cluster, and the names, ports and files of its members. Immutable.
+ *
+ * @param members in the order in which they were added; names and ports are unique
+ * @param settings the settings shared by all members
+ */
+public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSettings settings) {
+
+    public ClusterLayout {
+        members = List.copyOf(members);
+    }
+
+    /** Creates a layout with default settings. */
+    public ClusterLayout(Path folder, List<MemberLayout> members) {
+        this(folder, members, ClusterSettings.NONE);
+    }
+
+    public static ClusterLayout of(Path folder, ClusterRecord cluster) {
+        return new ClusterLayout(
+                folder,
+                cluster.members().stream()
+                        .map(member -> new MemberLayout(
+                                member.name(),
+                                member.ports(),
+                                member.origin(),
+                                folder.resolve(member.name() + ".etcd"),
+                                folder.resolve(member.name() + ".log")))
+                        .toList(),
+                cluster.settings());
+    }
+
+    /**
+     * Returns the named member.
+     *
+     * @throws NoSuchElementException if there is no such member
+     */
+    public MemberLayout member(String name) {
+        return members.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchElementException("unknown member " + name));
+    }
+
+    /** Returns the members' client endpoints. */
+    public List<Endpoint> endpoints() {
+        return members.stream().map(MemberLayout::endpoint).toList();
+    }
+
+    /**
+     * Returns the member's {@code --initial-cluster} value. An initial member lists only the initial members; a member
+     * added later lists all members.
+     */
+    public String initialCluster(MemberLayout of) {
+        return members.stream()
+                .filter(member -> switch (of.origin()) {
+                    case FOUNDER -> member.origin() == MemberLayout.Origin.FOUNDER;
+                    case JOINED -> true;
+                })
+                .map(member -> member.name() + "=" + member.peerUrl())
+                .collect(Collectors.joining(","));
+    }
+}

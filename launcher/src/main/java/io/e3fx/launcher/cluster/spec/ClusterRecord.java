@@ -1,0 +1,192 @@
+package io.e3fx.launcher.cluster.spec;
+
+import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * The persistent configuration of a cluster. Immutable.
+ *
+ * @param members in the order in which they were added; ports are unique, and names are unique ignoring case
+ * @param basePort the requested base port, if any; the actual ports differ if some were in use
+ * @param settings the settings shared by all members
+ */
+public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSettings settings) {
+
+    /**
+     * The persistent configuration of a member.
+     *
+     * @param preferredClientPort the preferred client port, which the member uses whenever it is free
+     * @param unfinished the membership change in progress for this member, if any
+     */
+    public record Entry(String name, MemberPorts ports, int preferredClientPort, Origin origin, Optional<Unfinished> unfinished) {
+
+        public Entry {
+            // The name is used in file names.
+            if (!ClusterName.isValid(name)) {
+                throw new IllegalArgumentException("invalid member name: " + name);
+            }
+        }
+
+        /** Creates an entry for a member that uses its preferred client port. */
+        public Entry(String name, MemberPorts ports, Origin origin, Optional<Unfinished> unfinished) {
+            this(name, ports, ports.clientPort(), origin, unfinished);
+        }
+
+        public Entry(String name, MemberPorts ports, Origin origin) {
+            this(name, ports, origin, Optional.empty());
+        }
+
+        /** Returns a copy with the given change in progress. */
+        public Entry withChange(Unfinished change) {
+            return new Entry(name, ports, preferredClientPort, origin, Optional.of(change));
+        }
+
+        /** Returns a copy with no change in progress. */
+        public Entry withoutChange() {
+            return new Entry(name, ports, preferredClientPort, origin, Optional.empty());
+        }
+
+        /** Returns the entry of a new member, with the same name and ports, that has yet to join. */
+        public Entry joining() {
+            return new Entry(name, ports, preferredClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
+        }
+
+        /** Returns whether the member's preferred client port was in use when it started. */
+        public boolean isDisplaced() {
+            return preferredClientPort != ports.clientPort();
+        }
+
+        /** Returns a copy with new ports. A client port that was in use remains the preferred one. */
+        public Entry on(MemberPorts next, OptionalInt busy) {
+            int own = isDisplaced() ? preferredClientPort : busy.orElse(next.clientPort());
+            return new Entry(name, next, own, origin, unfinished);
+        }
+    }
+
+    /** A membership change, recorded in advance so that it can be completed after a crash. */
+    public sealed interface Unfinished {
+        /** The member must be added and started, and become ready. */
+        record Joining() implements Unfinished {}
+
+        /** The member with this ID must be removed from the cluster and from the record. */
+        record Leaving(String id) implements Unfinished {}
+
+        /** The member with this ID must be removed, have its data deleted, and be added again. */
+        record Wiping(String id) implements Unfinished {}
+    }
+
+    public ClusterRecord {
+        members = List.copyOf(members);
+        if (members.isEmpty()) {
+            throw new IllegalArgumentException("no members");
+        }
+        Set<Object> seen = new HashSet<>();
+        for (Entry member : members) {
+            boolean isNew = seen.add(member.name().toLowerCase(Locale.ROOT))
+                    && seen.add(member.ports().clientPort())
+                    && seen.add(member.ports().peerPort());
+            if (!isNew) {
+                throw new IllegalArgumentException("the name or a port of " + member.name() + " is already in use");
+            }
+        }
+    }
+
+    /** Creates a record with default settings. */
+    public ClusterRecord(List<Entry> members, OptionalInt basePort) {
+        this(members, basePort, ClusterSettings.NONE);
+    }
+
+    public ClusterRecord(List<Entry> members) {
+        this(members, OptionalInt.empty());
+    }
+
+    /** Returns the record of a new cluster with the given initial members. */
+    public static ClusterRecord bootstrap(Map<String, MemberPorts> ports) {
+        return bootstrap(ports, OptionalInt.empty());
+    }
+
+    static ClusterRecord bootstrap(Map<String, MemberPorts> ports, OptionalInt basePort) {
+        List<Entry> members = new ArrayList<>();
+        ports.forEach((name, assigned) -> members.add(new Entry(name, assigned, Origin.FOUNDER)));
+        return new ClusterRecord(members, basePort);
+    }
+
+    /** The ports by name, in the members' order. */
+    public SequencedMap<String, MemberPorts> ports() {
+        SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
+        members.forEach(member -> ports.put(member.name(), member.ports()));
+        return ports;
+    }
+
+    /** Returns each member's preferred client port and its peer port, by name. */
+    SequencedMap<String, MemberPorts> preferredPorts() {
+        SequencedMap<String, MemberPorts> ports = new LinkedHashMap<>();
+        members.forEach(member -> ports.put(
+                member.name(),
+                new MemberPorts(member.preferredClientPort(), member.ports().peerPort())));
+        return ports;
+    }
+
+    public ClusterRecord with(ClusterSettings next) {
+        return new ClusterRecord(members, basePort, next);
+    }
+
+    /** Returns a copy in which the entry replaces the one with the same name, or is appended if there is none. */
+    public ClusterRecord with(Entry member) {
+        List<Entry> next = new ArrayList<>(members);
+        next.replaceAll(m -> m.name().equals(member.name()) ? member : m);
+        if (!has(member.name())) {
+            next.add(member);
+        }
+        return new ClusterRecord(next, basePort, settings);
+    }
+
+    /**
+     * Returns the entry of the named member.
+     *
+     * @throws NoSuchElementException if there is no such member
+     */
+    public Entry entry(String name) {
+        return members.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchElementException(
+                        "unknown member " + name + ": the members are " + String.join(", ", ports().keySet())));
+    }
+
+    /** The member with an unfinished change, if there is one. */
+    public Optional<Entry> unfinished() {
+        return members.stream()
+                .filter(member -> member.unfinished().isPresent())
+                .findFirst();
+    }
+
+    /** Returns a copy without the named member, which must not be the only one. */
+    public ClusterRecord without(String name) {
+        return new ClusterRecord(
+                members.stream().filter(member -> !member.name().equals(name)).toList(), basePort, settings);
+    }
+
+    /** Returns the first unused name of etcd1, etcd2, and so on. */
+    public String nextName() {
+        int index = 0;
+        while (has(ClusterSpec.memberName(index))) {
+            index++;
+        }
+        return ClusterSpec.memberName(index);
+    }
+
+    public boolean has(String name) {
+        return members.stream().anyMatch(member -> member.name().equals(name));
+    }
+}

@@ -1,0 +1,51 @@
+package io.e3fx.launcher.cluster.spec;
+
+import java.util.List;
+
+/**
+ * The structured reason why an operation on a local cluster was rejected, for callers that supply their own text.
+ * Immutable.
+ *
+ * @param values the arguments of the reason's message template, in order
+ */
+public record ClusterRejection(Reason reason, List<String> values) {
+
+    /** The possible reasons, each with its message template for the command line. */
+    public enum Reason {
+        IN_USE("this cluster is already running (process %s): use it at %s, or stop it from that process"),
+        BEING_STARTED("this cluster is being started by another process"),
+        FOLDER("cannot use the directory %s: %s"),
+        PEER_PORT("peer port %s is in use by %s, and a member cannot change its peer port: stop that program"),
+        PEER_PORT_OF_OTHER("peer port %1$s is also assigned to cluster '%2$s', which is using it, and a member"
+                + " cannot change its peer port: stop that cluster with 'e3fx down %2$s'"),
+        MOST_MEMBERS("the cluster has %s members, the maximum for a local cluster"),
+        REMOVES_LAST("%s is the last member: 'down' stops the cluster, 'reset' deletes its data"),
+        WIPES_LAST("%s is the last member: stop the cluster and use 'reset' to delete its data"),
+        JOIN_UNFINISHED("a membership change for %1$s is incomplete: run 'start %1$s' or 'remove %1$s' first"),
+        REMOVAL_UNFINISHED("a membership change for %1$s is incomplete: run 'remove %1$s' first"),
+        OTHERS_SILENT("a member can join only while all others are ready; not ready: %s; 'start', 'resume',"
+                + " 'heal' or 'remove' them first"),
+        NO_MAJORITY("the remaining members would have no quorum: %s of %s ready"),
+        NO_OTHER("no other member is ready");
+
+        private final String message;
+
+        Reason(String message) {
+            this.message = message;
+        }
+    }
+
+    public ClusterRejection {
+        values = List.copyOf(values);
+    }
+
+    public static ClusterRejection of(Reason reason, Object... values) {
+        return new ClusterRejection(
+                reason, List.of(values).stream().map(Object::toString).toList());
+    }
+
+    /** Returns the one-line message for the command line. */
+    public String message() {
+        return reason.message.formatted(values.toArray());
+    }
+}

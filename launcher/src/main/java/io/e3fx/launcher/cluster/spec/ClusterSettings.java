@@ -1,0 +1,50 @@
+package io.e3fx.launcher.cluster.spec;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings shared by all members of a cluster. Immutable.
+ *
+ * @param token distinguishes the cluster from others on the same ports, including earlier clusters in the same
+ *     directory; empty for clusters of older versions, which use the node's default
+ * @param hostWhitelist the comma-separated host names accepted in requests; empty for the node's default
+ * @param memory empty for the default of {@code NodeRuntime}
+ */
+public record ClusterSettings(Optional<String> token, Optional<String> hostWhitelist, Optional<MemberMemory> memory) {
+
+    /** The node's defaults. */
+    public static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty());
+
+    private static final int TOKEN_BYTES = 8;
+
+    /** Returns a copy with a random token, for a new cluster. */
+    public ClusterSettings withNewToken() {
+        byte[] random = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(random);
+        return new ClusterSettings(Optional.of("e3fx-" + HexFormat.of().formatHex(random)), hostWhitelist, memory);
+    }
+
+    /** Returns a copy overridden by the values that are present in the spec. */
+    public ClusterSettings changedBy(ClusterSpec spec) {
+        return new ClusterSettings(
+                token,
+                spec.hostWhitelist().or(() -> hostWhitelist),
+                spec.memory().or(() -> memory));
+    }
+
+    public ClusterSettings withMemory(Optional<MemberMemory> size) {
+        return new ClusterSettings(token, hostWhitelist, size);
+    }
+
+    /** Returns the command-line flags that apply these settings to a member. */
+    public List<String> flags() {
+        List<String> flags = new ArrayList<>();
+        token.ifPresent(text -> flags.addAll(List.of("--initial-cluster-token", text)));
+        hostWhitelist.ifPresent(hosts -> flags.addAll(List.of("--host-whitelist", hosts)));
+        return flags;
+    }
+}

@@ -1,0 +1,210 @@
+package io.e3fx.launcher.cluster.spec;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The settings requested when opening a cluster. An empty value leaves an existing cluster unchanged, and selects the
+ * default for a new one. Immutable.
+ *
+ * @param members 1, 3, 5 or 7 (default 3); an even size tolerates no more failures than the next smaller size
+ * @param basePort the first member's client port; client ports are ten apart, and each peer port is one above its
+ *     client port; the default is the ports used in etcd's examples
+ * @param hostWhitelist the comma-separated host names accepted in requests; also applies to an existing cluster
+ * @param memory the heap size of each member; also applies to an existing cluster
+ * @param from the snapshot to restore into a new cluster, which otherwise starts empty
+ */
+public record ClusterSpec(
+        OptionalInt members,
+        OptionalInt basePort,
+        Optional<String> hostWhitelist,
+        Optional<MemberMemory> memory,
+        Optional<SavedCluster> from) {
+
+    private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
+    private static final int DEFAULT_SIZE = 3;
+    private static final int STEP = 10;
+    private static final int MAX_PORT = 65_535;
+    private static final int MIN_PORT = 1024;
+
+    /** The ports of etcd's examples, continued in steps of 10,000. The seventh wraps around to stay a valid port. */
+    private static final List<Integer> DEFAULT_CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379, 62379, 12379);
+
+    /** Opens an existing cluster unchanged, or creates three members on the default ports. */
+    public static final ClusterSpec ANY = new ClusterSpec(OptionalInt.empty(), OptionalInt.empty());
+
+    /**
+     * Validates the member count and the base port.
+     *
+     * @throws IllegalArgumentException with a one-line message for the user
+     */
+    public ClusterSpec {
+        if (members.isPresent() && !SIZES.contains(members.getAsInt())) {
+            throw new IllegalArgumentException("a cluster must have 1, 3, 5 or 7 members, not " + members.getAsInt());
+        }
+        if (basePort.isPresent()) {
+            // An existing cluster may be smaller than a new one.
+            int highestPort = maxBasePort(members.orElse(1));
+            if (basePort.getAsInt() < MIN_PORT || basePort.getAsInt() > highestPort) {
+                throw new IllegalArgumentException(basePortError(members.orElse(DEFAULT_SIZE), basePort.getAsInt()));
+            }
+        }
+    }
+
+    public ClusterSpec(OptionalInt members, OptionalInt basePort) {
+        this(members, basePort, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    public static ClusterSpec of(int members, int basePort) {
+        return new ClusterSpec(OptionalInt.of(members), OptionalInt.of(basePort));
+    }
+
+    /** Returns a copy that requests the given heap size, or no change if it is empty. */
+    public ClusterSpec withMemory(Optional<MemberMemory> size) {
+        return new ClusterSpec(members, basePort, hostWhitelist, size, from);
+    }
+
+    /**
+     * Validates the snapshot to restore, if any. Call this before creating or deleting anything.
+     *
+     * @throws ClusterException with a message for the user
+     */
+    public void checkSnapshot() throws ClusterException, InterruptedException {
+        if (from.isPresent()) {
+            var _ = from.get().check(memory, members.orElse(DEFAULT_SIZE));
+        }
+    }
+
+    private static int maxBasePort(int members) {
+        return MAX_PORT - (members - 1) * STEP - 1;
+    }
+
+    private static String basePortError(int members, int basePort) {
+        return "the base port for " + members + " members must be between " + MIN_PORT + " and " + maxBasePort(members)
+                + ", not " + basePort;
+    }
+
+    /**
+     * Returns the record for a new cluster, with the requested ports.
+     *
+     * @param stored the record left by an earlier cluster whose data was deleted
+     * @throws ClusterException if the base port is too high for the number of members
+     */
+    public ClusterRecord initialRecord(Optional<ClusterRecord> stored) throws ClusterException {
+        int before = stored.map(cluster -> cluster.members().size()).orElse(DEFAULT_SIZE);
+        int size = members.orElse(before);
+        OptionalInt base = basePort.isPresent()
+                ? basePort
+                : stored.map(ClusterRecord::basePort).orElse(OptionalInt.empty());
+        if (stored.isPresent() && size == before && matchesBasePort(stored.get())) {
+            return ClusterRecord.bootstrap(stored.get().preferredPorts(), base);
+        }
+        List<String> names = stored.isPresent() && size == before
+                ? List.copyOf(stored.get().ports().sequencedKeySet())
+                : defaultNames(size);
+        return ClusterRecord.bootstrap(wantedPorts(names, base), base);
+    }
+
+    /** Returns whether the cluster has the requested base port, or none was requested. */
+    public boolean matchesBasePort(ClusterRecord cluster) {
+        if (basePort.isEmpty() || basePort.equals(cluster.basePort())) {
+            return true;
+        }
+        // Files of earlier versions lack the base port.
+        return cluster.basePort().isEmpty()
+                && basePort.getAsInt() <= maxBasePort(cluster.members().size())
+                && peerPorts(portSequence(cluster.ports().sequencedKeySet(), basePort.getAsInt()))
+                        .equals(peerPorts(cluster.ports()));
+    }
+
+    private static List<Integer> peerPorts(SequencedMap<String, MemberPorts> ports) {
+        return ports.values().stream().map(MemberPorts::peerPort).toList();
+    }
+
+    private static SequencedMap<String, MemberPorts> wantedPorts(List<String> names, OptionalInt base)
+            throws ClusterException {
+        if (base.isEmpty()) {
+            return defaultPorts(names);
+        }
+        int first = base.getAsInt();
+        if (first > maxBasePort(names.size())) {
+            throw new ClusterException(basePortError(names.size(), first));
+        }
+        return portSequence(names, first);
+    }
+
+    private static SequencedMap<String, MemberPorts> portSequence(SequencedCollection<String> names, int first) {
+        SequencedMap<String, MemberPorts> portSequence = new LinkedHashMap<>();
+        int clientPort = first;
+        for (String name : names) {
+            portSequence.put(name, new MemberPorts(clientPort, clientPort + 1));
+            clientPort += STEP;
+        }
+        return portSequence;
+    }
+
+    /** Returns the default ports of a new three-member cluster, as in etcd's examples. */
+    public static SequencedMap<String, MemberPorts> defaultPorts() {
+        return defaultPorts(defaultNames(DEFAULT_SIZE));
+    }
+
+    private static SequencedMap<String, MemberPorts> defaultPorts(List<String> names) {
+        SequencedMap<String, MemberPorts> usual = new LinkedHashMap<>();
+        names.forEach(name -> usual.put(name, defaultPorts(usual.size())));
+        return usual;
+    }
+
+    private static List<String> defaultNames(int size) {
+        return IntStream.range(0, size).mapToObj(ClusterSpec::memberName).toList();
+    }
+
+    /**
+     * Returns the preferred ports of an additional member: the defaults for its name if all other members use theirs,
+     * and otherwise the last member's ports plus ten.
+     */
+    public static MemberPorts portsForNewMember(SequencedMap<String, MemberPorts> others, String name) {
+        for (int index = 0; index < DEFAULT_CLIENT_PORTS.size(); index++) {
+            if (memberName(index).equals(name) && useDefaultPorts(others)) {
+                return defaultPorts(index);
+            }
+        }
+        MemberPorts last = others.lastEntry().getValue();
+        int clientPort = last.clientPort() + STEP;
+        int peerPort = last.peerPort() + STEP;
+        return Math.max(clientPort, peerPort) <= MAX_PORT ? new MemberPorts(clientPort, peerPort) : defaultPorts(0);
+    }
+
+    private static boolean useDefaultPorts(SequencedMap<String, MemberPorts> members) {
+        List<String> names = defaultNames(DEFAULT_CLIENT_PORTS.size());
+        return members.entrySet().stream()
+                .allMatch(member -> names.contains(member.getKey())
+                        && defaultPorts(names.indexOf(member.getKey())).peerPort()
+                                == member.getValue().peerPort());
+    }
+
+    private static MemberPorts defaultPorts(int index) {
+        int clientPort = DEFAULT_CLIENT_PORTS.get(index);
+        return new MemberPorts(clientPort, clientPort + 1);
+    }
+
+    /**
+     * Infers the preferred client port for a record of an older version, which lacks it. Busy ports were shifted by
+     * multiples of ten, so a default peer port identifies the original client port.
+     */
+    public static int preferredClientPort(MemberPorts ports) {
+        int usual = ports.peerPort() - 1;
+        boolean isShifted = (ports.clientPort() - usual) % STEP == 0;
+        return isShifted && DEFAULT_CLIENT_PORTS.contains(usual) ? usual : ports.clientPort();
+    }
+
+    /** Returns the default name of the member at the given zero-based index. */
+    static String memberName(int index) {
+        return "etcd" + (index + 1);
+    }
+}

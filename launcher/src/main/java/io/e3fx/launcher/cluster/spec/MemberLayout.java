@@ -1,0 +1,30 @@
+package io.e3fx.launcher.cluster.spec;
+
+import io.e3fx.client.transport.Endpoint;
+import java.net.URI;
+import java.nio.file.Path;
+
+/**
+ * The name, ports and files of a member of a local cluster. Immutable.
+ *
+ * @param name such as {@code etcd1}
+ * @param ports the member's ports on 127.0.0.1
+ */
+public record MemberLayout(String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
+
+    /** Whether a member bootstrapped the cluster or joined later, which determines the flags of its first start. */
+    public enum Origin {
+        FOUNDER,
+        JOINED
+    }
+
+    /** Returns the client endpoint. */
+    public Endpoint endpoint() {
+        return ports.endpoint();
+    }
+
+    /** Returns the peer URL, which is part of the member's identity and never changes. */
+    public URI peerUrl() {
+        return URI.create("http://127.0.0.1:" + ports.peerPort());
+    }
+}

@@ -1,0 +1,89 @@
+package io.e3fx.launcher.cluster.spec;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The maximum heap of each member of a local cluster. A member allocates only what its data needs.
+ *
+ * @param mebibytes from 128 MiB to 1 TiB
+ */
+public record MemberMemory(long mebibytes) {
+
+    private static final long MIN_MEBIBYTES = 128;
+    private static final long GIB = 1024;
+    private static final long MAX_MEBIBYTES = GIB * GIB;
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?) ?([mg])i?b?");
+
+    /**
+     * Checks the range.
+     *
+     * @throws IllegalArgumentException with one line for the user
+     */
+    public MemberMemory {
+        if (mebibytes < MIN_MEBIBYTES || mebibytes > MAX_MEBIBYTES) {
+            throw new IllegalArgumentException(
+                    "the memory of a member must be between 128m and 1024g, not " + mebibytes + "m");
+        }
+    }
+
+    /**
+     * Parses a size such as {@code 512m}, {@code 1.5G}, {@code 8Gi} or {@code 8 GB}. Units are powers of 1024, as in Docker and Java.
+     *
+     * @throws IllegalArgumentException with one line for the user
+     */
+    public static MemberMemory parse(String text) {
+        Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
+        if (!size.matches()) {
+            throw new IllegalArgumentException("'" + text + "' is not a memory size such as 512m or 8g");
+        }
+        return new MemberMemory(
+                Math.round(Double.parseDouble(size.group(1)) * (size.group(2).equals("g") ? GIB : 1)));
+    }
+
+    /**
+     * Returns a heap size that fits a snapshot's data plus 25% for growth.
+     *
+     * @param requested the size that the user chose; it must fit the data, but needs no headroom
+     * @return empty if the default suffices
+     * @throws ClusterException if the data exceeds the requested size or the machine's memory
+     */
+    static Optional<MemberMemory> toHold(
+            long dataBytes, Optional<MemberMemory> requested, int members, long machineBytes) throws ClusterException {
+        long data = Math.ceilDiv(dataBytes, 1L << 20);
+        long machine = machineBytes >> 20;
+        long wanted = Math.ceilDiv(heapFor(data * 5 / 4), 256) * 256;
+        String size = "the snapshot's keys and history need " + data + " MiB in each member";
+        if (requested.isPresent()) {
+            if (requested.get().mebibytes < heapFor(data)) {
+                throw new ClusterException(size + ", too much for --memory " + requested.get() + ": use --memory "
+                        + new MemberMemory(wanted) + " or more");
+            }
+            return requested;
+        }
+        // A member's process takes about one and a half times its data.
+        if (members * data * 3 / 2 > machine * 3 / 4) {
+            throw new ClusterException(size + ", too much for " + members + (members == 1 ? " member" : " members")
+                    + " on this machine (" + machine + " MiB): " + (members == 1 ? "" : "use --members 1, or ")
+                    + "open the file in the app, which reads values from disk");
+        }
+        return wanted <= Math.min(2 * GIB, machine / 4) ? Optional.empty() : Optional.of(new MemberMemory(wanted));
+    }
+
+    /**
+     * Returns the heap size that yields the given v3 quota. The quota is 3/4 of the capacity for keys, which is 1/4 of
+     * the first 384 MiB of heap plus 2/5 of the rest.
+     */
+    private static long heapFor(long dataMebibytes) {
+        long keys = Math.ceilDiv(dataMebibytes * 4, 3);
+        return Math.max(MIN_MEBIBYTES, keys <= 96 ? keys * 4 : 384 + Math.ceilDiv((keys - 96) * 5, 2));
+    }
+
+    /** Formats the size for {@link #parse} and the JVM's {@code -Xmx}. */
+    @Override
+    public String toString() {
+        return mebibytes % GIB == 0 ? mebibytes / GIB + "g" : mebibytes + "m";
+    }
+}

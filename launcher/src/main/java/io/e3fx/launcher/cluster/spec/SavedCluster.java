@@ -1,0 +1,109 @@
+package io.e3fx.launcher.cluster.spec;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Digests;
+import io.e3fx.snapshot.SnapshotException;
+import io.e3fx.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * A file from which a new cluster can be bootstrapped: an etcd snapshot or database, or the output of {@code e3fx
+ * save}. The latter starts with a magic string and a format version and ends with a SHA-256 hash; only members parse
+ * the content in between. Immutable.
+ *
+ * @param file the file, or an etcd data directory
+ */
+public record SavedCluster(Path file) {
+
+    private static final byte[] MAGIC = "e3fx-snap".getBytes(US_ASCII);
+
+    /** The newest format version that members can read. */
+    private static final int NEWEST_FORMAT = 3;
+
+    /** The overhead that a member counts for each version of a leased key, in addition to the key and value. */
+    private static final int VERSION_BYTES = 184;
+
+    private static final int DIGEST_BYTES = 32;
+    private static final int CHUNK_BYTES = 1 << 16;
+
+    /**
+     * Reads the whole file to check it, and chooses the memory of the members.
+     *
+     * @param requested what the user chose
+     * @return absent if the default suffices
+     * @throws ClusterException with a line for the user: the file is unusable, or its data does not fit
+     */
+    public Optional<MemberMemory> check(Optional<MemberMemory> requested, int members)
+            throws ClusterException, InterruptedException {
+        if (!Files.exists(file)) {
+            throw new ClusterException("no such file: " + file);
+        }
+        long[] bytes = {0};
+        try (SnapshotFile snapshot = SnapshotFile.open(file, _ -> {})) {
+            snapshot.forEachChange(
+                    _ -> {},
+                    change -> bytes[0] += (long) VERSION_BYTES
+                            + change.kv().getKey().size()
+                            + change.kv().getValue().size());
+        } catch (SnapshotException e) {
+            if (e.reason() != SnapshotException.Reason.E3FX_SAVE) {
+                throw new ClusterException(file + ": " + e.getMessage(), e);
+            }
+            checkSaveFile();
+            return requested;
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
+        }
+        var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        return MemberMemory.toHold(bytes[0], requested, members, machine.getTotalMemorySize());
+    }
+
+    public void checkSaveFile() throws ClusterException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] head = in.readNBytes(MAGIC.length + 1);
+            if (head.length <= MAGIC.length || !Arrays.equals(MAGIC, Arrays.copyOf(head, MAGIC.length))) {
+                throw new ClusterException(file + " was not written by 'e3fx save'");
+            }
+            if (head[MAGIC.length] > NEWEST_FORMAT) {
+                throw new ClusterException(file + " was saved by a newer version of e3fx");
+            }
+            MessageDigest digest = Digests.sha256();
+            digest.update(head);
+            long left = Files.size(file) - head.length - DIGEST_BYTES;
+            while (left > 0) {
+                byte[] chunk = in.readNBytes((int) Math.min(left, CHUNK_BYTES));
+                digest.update(chunk);
+                left = chunk.length == 0 ? 0 : left - chunk.length;
+            }
+            if (!MessageDigest.isEqual(digest.digest(), in.readNBytes(DIGEST_BYTES))) {
+                throw new ClusterException(file + " is corrupt");
+            }
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
+        }
+    }
+
+    /**
+     * Atomically replaces {@code target} with a copy of the file. Only the user can read the copy, because it contains
+     * password hashes.
+     *
+     * @throws ClusterException with a message for the user
+     */
+    public void copyTo(Path target) throws ClusterException {
+        try {
+            AtomicFile.writeSecret(target, out -> Files.copy(SnapshotFile.locate(file), out));
+        } catch (IOException e) {
+            throw new ClusterException("cannot write " + target + ": " + ClusterException.reason(e), e);
+        }
+    }
+}

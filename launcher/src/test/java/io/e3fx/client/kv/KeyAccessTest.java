@@ -1,0 +1,112 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.ClusterClient;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.Writes;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class KeyAccessTest {
+    private static final Key KEY = Key.of("/dir/key");
+    private static final Bytes VALUE = Bytes.of("value");
+    private static final Write CREATE = Write.create(KEY, VALUE, Ttl.NONE);
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
+
+    @AutoClose
+    private ClusterClient client;
+
+    @ParameterizedTest
+    @EnumSource
+    void everyFailedGuardIsAConflictWithTheCurrentEntry(ApiVersion api) throws Exception {
+        KeyAccess keys = connect(api, kit.options());
+        Guard stale = Guard.modRevision(1000);
+        assertThat(List.of(
+                        Write.update(KEY, VALUE, Ttl.NONE),
+                        Write.delete(KEY),
+                        new Write.Delete(KEY, Guard.NONE),
+                        new Write.Delete(KEY, stale),
+                        new Write.DeletePrefix(KEY),
+                        new Write.SetTtl(KEY, new Ttl.Seconds(60), Guard.NONE)))
+                .map(keys::write)
+                .containsOnly(new WriteOutcome.Conflict(KEY, Optional.empty()));
+
+        KeyNode current = Writes.applied(client, CREATE).node();
+
+        assertThat(List.of(
+                        CREATE,
+                        new Write.Put(KEY, VALUE, Ttl.NONE, stale),
+                        new Write.Delete(KEY, Guard.value(Bytes.of("other"))),
+                        new Write.SetTtl(KEY, new Ttl.Seconds(60), stale)))
+                .map(keys::write)
+                .containsOnly(new WriteOutcome.Conflict(KEY, Optional.of(current)));
+    }
+
+    @Test
+    void aV2ConflictWhoseEntryCannotBeReadIsRejected() throws Exception {
+        KeyAccess keys = connect(ApiVersion.V2, kit.options());
+        Writes.applied(client, CREATE);
+        cluster.traffic().refuseNext(SentRequest::isRead);
+
+        assertThat(keys.save(KEY, VALUE, Ttl.NONE, 1000)).isInstanceOf(WriteOutcome.Rejected.class);
+    }
+
+    @Test
+    void v2RejectsGuardsThatItCannotExpress() {
+        KeyAccess keys = connect(ApiVersion.V2, kit.options());
+        Guard empty = Guard.value(Bytes.EMPTY);
+
+        assertThat(List.<Write>of(
+                        new Write.Put(KEY, VALUE, Ttl.NONE, empty),
+                        new Write.Delete(KEY, empty),
+                        new Write.SetTtl(KEY, new Ttl.Seconds(60), empty),
+                        new Write.Delete(KEY, Guard.ABSENT),
+                        new Write.DeletePrefix(KEY, OptionalLong.of(1))))
+                .map(keys::write)
+                .hasOnlyElementsOfType(WriteOutcome.Rejected.class);
+        assertThat(cluster.traffic().takeRequests()).isEmpty();
+    }
+
+    @Test
+    void anEarlierIdenticalV2WriteDoesNotResolveALostRequest() throws Exception {
+        KeyAccess keys = connect(ApiVersion.V2, kit.options());
+        Writes.applied(client, CREATE);
+        Writes.applied(client, Write.delete(KEY));
+        cluster.traffic().dropNextRequest(SentRequest::isWrite);
+
+        assertThat(keys.write(CREATE)).isInstanceOf(WriteOutcome.Unknown.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReadOnlyConnectionSendsNoWrite(ApiVersion api) {
+        KeyAccess keys = connect(api, kit.options().withWriting(() -> false));
+
+        assertThat(keys.write(CREATE)).isEqualTo(new WriteOutcome.Rejected(new RejectedException(EtcdError.READ_ONLY)));
+        assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest::isWrite);
+    }
+
+    private KeyAccess connect(ApiVersion api, ClientOptions options) {
+        client = ClusterClients.open(api, cluster.endpoints(), options);
+        return client.keys();
+    }
+}

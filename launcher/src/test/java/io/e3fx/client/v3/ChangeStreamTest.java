@@ -1,0 +1,195 @@
+package io.e3fx.client.v3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.WatchStream;
+import io.etcd.jetcd.api.Event;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.ResponseHeader;
+import io.etcd.jetcd.api.ResponseOp;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A resumed watch on a scripted member, which responds to every progress request at once, as etcd did before 3.5.13. */
+@Timeout(60)
+class ChangeStreamTest {
+
+    private static final long REVISION = 5000;
+    private static final ResponseHeader HEADER =
+            ResponseHeader.newBuilder().setRevision(REVISION).build();
+
+    private final List<String> delivered = new ArrayList<>();
+    private volatile String version = "3.5.12";
+    private volatile List<WatchResponse> script = List.of();
+    private volatile boolean dropsConnection;
+    private FakeEtcd member;
+    private V3Client client;
+
+    @BeforeEach
+    void start() throws IOException {
+        member = new FakeEtcd(new Watches(), new Version(), new EmptyStore());
+        client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults());
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        member.close();
+    }
+
+    @Test
+    void aFullBatchIsNotTheEndOfTheMissedEvents() throws Exception {
+        WatchResponse.Builder full = batch();
+        LongStream.range(10, 1010).forEach(revision -> full.addEvents(put("/k", revision)));
+        script = List.of(full.build(), batch().addEvents(put("/last", 1010)).build());
+
+        catchUp();
+
+        assertThat(delivered).hasSize(1001).endsWith("SET /last");
+    }
+
+    @Test
+    void aProgressNotificationConfirmsARangeWithoutChanges() throws Exception {
+        version = "3.5.13";
+        catchUp();
+        assertThat(delivered).isEmpty();
+    }
+
+    @Test
+    void anOlderMemberCannotConfirmARangeWithoutChanges() {
+        assertThatThrownBy(this::catchUp)
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        rejected -> assertThat(rejected.is(Reason.COMPACTED)).isTrue());
+    }
+
+    @Test
+    void eventsThatWereHeldBackWhenTheConnectionBrokeAreDeliveredOnceAfterResuming() throws Exception {
+        Event delete =
+                put("/gone/k", 12).toBuilder().setType(Event.EventType.DELETE).build();
+        script = List.of(batch().addEvents(put("/new/k", 10))
+                .addEvents(put("/gone/k", 11))
+                .addEvents(delete)
+                .build());
+        dropsConnection = true;
+        try (WatchStream watch = client.follow(Key.ROOT, 10)) {
+            assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
+        }
+
+        dropsConnection = false;
+        catchUp();
+
+        assertThat(delivered)
+                .containsExactly(
+                        "CREATE /new", "SET /new/k", "CREATE /gone", "SET /gone/k", "DELETE /gone/k", "DELETE /gone");
+    }
+
+    private void catchUp() throws Exception {
+        try (WatchStream watch = client.follow(Key.ROOT, 10)) {
+            assertThat(watch.catchUp(
+                            REVISION,
+                            event -> delivered.add(
+                                    event.action().name() + " " + event.node().key())))
+                    .isTrue();
+        }
+    }
+
+    private static WatchResponse.Builder batch() {
+        return WatchResponse.newBuilder().setHeader(HEADER);
+    }
+
+    private static Event put(String key, long revision) {
+        return Event.newBuilder()
+                .setKv(KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setModRevision(revision))
+                .build();
+    }
+
+    private final class Watches extends WatchGrpc.WatchImplBase {
+        @Override
+        public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> responses) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(WatchRequest request) {
+                    if (request.hasCreateRequest()) {
+                        responses.onNext(batch().setCreated(true).build());
+                        script.forEach(responses::onNext);
+                    } else {
+                        responses.onNext(batch().setWatchId(-1).build());
+                    }
+                }
+
+                @Override
+                public void onError(Throwable closed) {
+                    // The client has closed the watch.
+                }
+
+                @Override
+                public void onCompleted() {
+                    responses.onCompleted();
+                }
+            };
+        }
+    }
+
+    private final class Version extends MaintenanceGrpc.MaintenanceImplBase {
+        @Override
+        public void status(StatusRequest request, StreamObserver<StatusResponse> response) {
+            response.onNext(StatusResponse.newBuilder().setVersion(version).build());
+            response.onCompleted();
+        }
+    }
+
+    /** Serves the check for empty directories, during which events are held back. */
+    private final class EmptyStore extends KVGrpc.KVImplBase {
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
+            respond(RangeResponse.newBuilder().setHeader(HEADER).build(), response);
+        }
+
+        @Override
+        public void txn(TxnRequest request, StreamObserver<TxnResponse> response) {
+            TxnResponse.Builder txn = TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true);
+            request.getSuccessList()
+                    .forEach(_ -> txn.addResponses(
+                            ResponseOp.newBuilder().setResponseRange(RangeResponse.getDefaultInstance())));
+            respond(txn.build(), response);
+        }
+
+        private <T> void respond(T message, StreamObserver<T> response) {
+            if (dropsConnection) {
+                response.onError(Status.UNAVAILABLE.asRuntimeException());
+            } else {
+                response.onNext(message);
+                response.onCompleted();
+            }
+        }
+    }
+}

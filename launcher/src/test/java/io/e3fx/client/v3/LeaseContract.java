@@ -1,0 +1,88 @@
+package io.e3fx.client.v3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.Key;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.kv.Write;
+import io.e3fx.testkit.Writes;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** v3 leases. */
+interface LeaseContract extends ContractPart {
+
+    @Test
+    default void listsRenewsAndRevokesLeases() throws Exception {
+        try (V3Client client = connect()) {
+            LeaseAccess leases = client.leases();
+            assertThat(leases.ids()).isEmpty();
+            long empty = leases.grant(Duration.ofSeconds(300));
+            Writes.applied(client, Write.put(Key.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(client, Write.put(Key.of("/forever"), Bytes.of("1"), Ttl.NONE));
+            Lease timed = leases.ofKey(Key.of("/s/a")).orElseThrow();
+            assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
+            assertThat(timed.keyCount()).isEqualTo(1);
+            assertThat(timed.granted()).isEqualTo(Duration.ofSeconds(100));
+            assertThat(Duration.between(options().scheduler().instant(), timed.expiration()))
+                    .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(100));
+            assertThat(leases.ids()).containsExactlyInAnyOrder(empty, timed.id());
+            assertThat(leases.read(empty).orElseThrow().keys()).isEmpty();
+            assertThat(leases.ofKey(Key.of("/forever"))).isEmpty();
+            assertThat(leases.ofKey(Key.of("/none"))).isEmpty();
+            assertThat(leases.renew(timed.id())).isEqualTo(Duration.ofSeconds(100));
+
+            try (WatchStream watch = client.follow(Key.ROOT, 0)) {
+                leases.revoke(timed.id());
+                Event gone = watch.next().orElseThrow();
+                assertThat(gone.action().isRemoval()).isTrue();
+                assertThat(gone.node().key()).isEqualTo(Key.of("/s/a"));
+            }
+            assertThat(leases.read(timed.id())).isEmpty();
+            assertThat(leases.renew(timed.id())).isZero();
+            leases.revoke(timed.id());
+            assertThat(leases.ids()).containsExactly(empty);
+        }
+    }
+
+    @Test
+    default void readOnlyClientCannotChangeLeases() throws Exception {
+        try (V3Client client = connect();
+                V3Client reader = connect(options().withWriting(() -> false))) {
+            long id = client.leases().grant(Duration.ofSeconds(300));
+            LeaseAccess leases = reader.leases();
+            assertThat(leases.ids()).containsExactly(id);
+            assertRejected(() -> leases.grant(Duration.ofSeconds(60)), Reason.READ_ONLY);
+            assertRejected(() -> leases.renew(id), Reason.READ_ONLY);
+            assertRejected(() -> leases.revoke(id), Reason.READ_ONLY);
+            assertThat(leases.read(id)).isPresent();
+        }
+    }
+
+    @Test
+    default void keysOfALeaseRequireReadPermission() throws Exception {
+        try (V3Client root = connect()) {
+            Writes.applied(root, Write.put(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
+            Writes.applied(root, Write.put(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
+            long others = root.leases().ofKey(Key.of("/zzz")).orElseThrow().id();
+            servers().enableAuth();
+            try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
+                assertThat(user.leases()
+                                .ofKey(Key.of("/app/mine/a"))
+                                .orElseThrow()
+                                .keys())
+                        .containsExactly(Key.of("/app/mine/a"));
+                if (!servers().isRealEtcd()) {
+                    // etcd 3.4.23 returns them to any user.
+                    assertRejected(() -> user.leases().read(others), Reason.PERMISSION_DENIED);
+                }
+            }
+        }
+    }
+}

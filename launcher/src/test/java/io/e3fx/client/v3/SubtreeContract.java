@@ -1,0 +1,140 @@
+package io.e3fx.client.v3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.testkit.Writes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Recursive v3 listings. */
+interface SubtreeContract extends ContractPart {
+
+    @Test
+    default void listsEachReadableKeyOnce() throws Exception {
+        try (V3Client root = connect()) {
+            Collected none = new Collected();
+            root.keys().scan(Scan.below(Key.ROOT, true), none);
+            assertThat(none.nodes).isEmpty();
+            for (String key : List.of("/app/mine/a", "/app/b", "/app/b-c", "/app/b/c/d", "/app2", "bare")) {
+                set(root, key, key.length());
+            }
+            Writes.applied(root, Write.put(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
+            Collected all = new Collected();
+            root.keys().scan(Scan.below(Key.ROOT, true), all);
+            assertThat(all.nodes).noneMatch(KeyNode::isDirectory);
+            assertThat(all.tree(Key.ROOT))
+                    .containsExactly(
+                            "/app/",
+                            "/app/b-c",
+                            "/app/b/",
+                            "/app/b own",
+                            "/app/b/c/",
+                            "/app/b/c/d",
+                            "/app/mine/",
+                            "/app/mine/a",
+                            "/app/timed",
+                            "/app2",
+                            "bare");
+            assertThat(all.nodes)
+                    .allMatch(node -> node.value().isPresent())
+                    .filteredOn(node -> node.ttl().isPresent())
+                    .extracting(KeyNode::key)
+                    .containsExactly(Key.of("/app/timed"));
+            Collected below = new Collected();
+            root.keys().scan(Scan.below(Key.of("/app/b"), true), below);
+            assertThat(below.tree(Key.of("/app/b"))).containsExactly("/app/b/c/", "/app/b/c/d");
+
+            servers().enableAuth();
+            try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
+                Collected mine = new Collected();
+                Scan.Coverage coverage = user.keys().scan(Scan.below(Key.ROOT, true), mine);
+                assertThat(mine.tree(Key.ROOT)).containsExactly("/app/", "/app/mine/", "/app/mine/a");
+                assertThat(user.keys().revisions().orElseThrow().unreadable())
+                        .isEqualTo(coverage.unreadable())
+                        .extracting(Object::toString)
+                        .containsExactly("[\"\", /app/mine/)", "[/app/mine0, \u2026)");
+                mine.nodes.clear();
+                user.keys().scan(Scan.atOneRevision(List.of(Key.of("/app"))), mine);
+                assertThat(mine.names()).containsExactly("/app/mine/a");
+                assertThat(user.keys()
+                                .readAll(List.of(Key.of("/app/b"), Key.of("/app/mine/a"), Key.of("/app/mine/none"))))
+                        .extracting(KeyNode::key)
+                        .containsExactly(Key.of("/app/mine/a"));
+            }
+        }
+    }
+
+    @Test
+    default void recursiveListingSurvivesACompaction() throws Exception {
+        try (V3Client client = connect()) {
+            for (int number = 0; number < 150; number++) {
+                set(client, "/many/%03d".formatted(number), number);
+            }
+            Collected listed = new Collected() {
+                @Override
+                public void entry(KeyNode entry) {
+                    if (nodes.isEmpty()) {
+                        compact(client);
+                    }
+                    super.entry(entry);
+                }
+            };
+            client.keys().scan(Scan.below(Key.of("/many"), true), listed);
+            assertThat(listed.names())
+                    .isEqualTo(IntStream.range(0, 150)
+                            .mapToObj("/many/%03d"::formatted)
+                            .toList());
+        }
+    }
+
+    private static void compact(V3Client client) {
+        try {
+            client.maintenance().compact(set(client, "/other", 1));
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    class Collected implements Scan.Sink {
+        final List<KeyNode> nodes = new ArrayList<>();
+
+        @Override
+        public void entry(KeyNode entry) {
+            nodes.add(entry);
+        }
+
+        /** The names below a directory, with the directories that they imply. */
+        List<String> tree(Key top) {
+            List<KeyNode> tree = new Subtree(nodes).withDirectories(top).nodes();
+            return names(tree.subList(1, tree.size()));
+        }
+
+        List<String> names() {
+            return names(nodes);
+        }
+
+        private static List<String> names(List<KeyNode> nodes) {
+            return nodes.stream()
+                    .map(node -> node.isDirectory()
+                            ? node.key() + "/"
+                            : node.key() + (node.key().isOwn() ? " own" : ""))
+                    .toList();
+        }
+    }
+
+    private static long set(V3Client client, String key, int value) throws Exception {
+        return Writes.applied(client, Write.put(Key.of(key), Bytes.of(String.valueOf(value)), Ttl.NONE))
+                .node()
+                .modRevision();
+    }
+}

@@ -1,0 +1,63 @@
+package io.e3fx.client.v3.rpc;
+
+import io.e3fx.client.v3.V3Client;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.client.UnavailableException;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestKit;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LoginTest {
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final TestCluster cluster = kit.cluster();
+    private final V3Client client =
+            new V3Client(cluster.endpoints(), kit.options().withCredentials(TestCluster.ROOT));
+
+    @BeforeEach
+    void logIn() throws Exception {
+        cluster.enableAuth();
+        client.confirm();
+        assertThat(takeLoginCount()).isOne();
+    }
+
+    @Test
+    void logsInAgainAfterATimeoutAtMostEveryThirtySeconds() {
+        timeOut();
+        assertThat(takeLoginCount()).isOne();
+        timeOut();
+        timeOut();
+        assertThat(takeLoginCount()).isZero();
+        timeOut();
+        assertThat(takeLoginCount()).isOne();
+    }
+
+    @Test
+    void keepsTheTokenIfTheRenewalFails() throws Exception {
+        cluster.traffic().dropNextRequest(SentRequest.named("Authenticate"));
+        timeOut();
+        assertThat(takeLoginCount()).isOne();
+
+        assertThat(client.confirm().value()).isTrue();
+        assertThat(takeLoginCount()).isZero();
+    }
+
+    /** Takes ten seconds of the kit's clock. */
+    private void timeOut() {
+        cluster.traffic().holdNextResponse(SentRequest::isRead);
+        assertThatThrownBy(client::confirm).isInstanceOf(UnavailableException.class);
+    }
+
+    private long takeLoginCount() {
+        return cluster.traffic().takeRequests().stream()
+                .filter(SentRequest.named("Authenticate"))
+                .count();
+    }
+}

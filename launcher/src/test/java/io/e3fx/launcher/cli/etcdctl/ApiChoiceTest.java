@@ -1,0 +1,91 @@
+package io.e3fx.launcher.cli.etcdctl;
+
+import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
+import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.FakeMember;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which API {@code etcdctl} and {@code ctl} use. */
+class ApiChoiceTest {
+
+    private FakeGrpcMember member;
+
+    @BeforeEach
+    void start() throws IOException {
+        member = new FakeGrpcMember();
+    }
+
+    @AfterEach
+    void stop() {
+        member.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcdctl --endpoints URL get a --command-timeout 30s, KV/Range",
+        "ctl --endpoints URL --command-timeout 30s put a b, KV/Put",
+        "ctl put a b --endpoints=URL --command-timeout=30s, KV/Put",
+        "ctl -C URL --no-sync -o json --total-timeout 30s del a, KV/DeleteRange",
+        "ctl -peers=URL -w json -total-timeout 30s member promote 1, Cluster/MemberPromote",
+        "ctl -C URL -u ann:secret --total-timeout 30s put a b, Auth/Authenticate"
+    })
+    void v3IsUsedWithoutAVariable(String line, String firstCall) {
+        var _ = run(Map.of("ETCDCTL_DIAL_TIMEOUT", "30s"), line.replace("URL", member.endpoint()));
+
+        assertThat(member.calls()).extracting(FakeGrpcMember.Call::method).startsWith(firstCall);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS"})
+    void aV3OnlyCommandGoesToTheClusterThatV2WouldUse(String variable) {
+        assertThat(run(
+                        Map.of("ETCDCTL_API", "2", variable, member.endpoint()),
+                        "ctl --timeout 30s --total-timeout 30s put a b"))
+                .isEqualTo(new CtlRun(0, "OK\n", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ctl, ''", "etcdctl, 2"})
+    void commandInBothApisUsesV2(String name, String api) throws IOException {
+        try (FakeMember v2 = new FakeMember(
+                (_, out) -> FakeMember.write(
+                        out,
+                        200,
+                        "application/json",
+                        "",
+                        "{\"action\":\"get\",\"node\":{\"key\":\"/put\",\"value\":\"v2\",\"modifiedIndex\":1,\"createdIndex\":1}}"))) {
+            assertThat(run(
+                            Map.of("ETCDCTL_API", api),
+                            name + " --timeout 30s --total-timeout 30s --no-sync -C " + v2.endpoint() + " get put"))
+                    .isEqualTo(new CtlRun(0, "v2\n", ""));
+        }
+    }
+
+    @Test
+    void reportsUnsupportedV3Command() {
+        assertThat(run(Map.of(), "ctl snapshot save file").err())
+                .startsWith("Error: snapshot is not supported by e3fx");
+    }
+
+    @Test
+    void helpUsesTheNameThatWasTyped() {
+        assertThat(run(Map.of(), "etcdctl put --help").out())
+                .startsWith("Usage: e3fx etcdctl put ")
+                .isEqualTo(run(Map.of(), "help etcdctl put").out());
+        assertThat(run(Map.of(), "etcdctl --help")).isEqualTo(run(Map.of(), "help etcdctl"));
+        assertThat(run(Map.of(), "ctl put --help").out()).startsWith("Usage: e3fx ctl put ");
+    }
+
+    private static CtlRun run(Map<String, String> environment, String line) {
+        return CtlRun.of("", environment, line.split(" "));
+    }
+}

@@ -1,0 +1,35 @@
+package io.e3fx.launcher.cluster.files;
+
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
+import io.e3fx.launcher.cluster.files.ProcessTable.Run;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProcessTableFileTest {
+
+    @TempDir
+    private Path folder;
+
+    /** The previous owner left the process running, and still observes its exit when the next owner stops it. */
+    @Test
+    void closedOwnerDoesNotOverwriteNextOwnersTable() {
+        ClusterFiles files = new ClusterFiles(folder);
+        ProcessTableFile first = new ProcessTableFile(files);
+        first.onEvent(
+                new ClusterEvent.ProcessStarted("etcd1", ProcessHandle.current().pid()));
+        first.close();
+        ProcessTableFile next = new ProcessTableFile(files);
+        next.onEvent(new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
+
+        next.onEvent(new ClusterEvent.Stopped("etcd1"));
+        first.onEvent(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));
+
+        assertThat(files.runs().run("etcd1").flatMap(Run::exit)).contains(new Exit(true, OptionalInt.empty()));
+    }
+}

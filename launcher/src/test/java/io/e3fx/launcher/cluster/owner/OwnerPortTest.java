@@ -1,0 +1,177 @@
+package io.e3fx.launcher.cluster.owner;
+
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OwnerPortTest {
+
+    @TempDir
+    private Path folder;
+
+    private final List<ClusterCommand> executed = new CopyOnWriteArrayList<>();
+    private ClusterFiles files;
+    private OwnerPort port;
+
+    @BeforeEach
+    void openPort() throws Exception {
+        files = new ClusterFiles(folder);
+        port = new OwnerPort(files, this::execute);
+        port.open();
+    }
+
+    @AfterEach
+    void closePort() {
+        port.close();
+    }
+
+    private String execute(ClusterCommand command) throws ClusterException {
+        executed.add(command);
+        if (command.equals(new ClusterCommand.Kill("nobody"))) {
+            throw new ClusterException("there is no\nnobody");
+        }
+        return "done: " + CommandCodec.format(command);
+    }
+
+    static List<ClusterCommand> orders() {
+        return List.of(
+                new ClusterCommand.Start(List.of("etcd1")),
+                new ClusterCommand.Start(List.of("etcd1", "etcd2", "etcd3")),
+                new ClusterCommand.Stop("etcd1"),
+                new ClusterCommand.Kill("etcd2"),
+                new ClusterCommand.Pause("etcd3"),
+                new ClusterCommand.Resume("etcd3"),
+                new ClusterCommand.Isolate("etcd1", Duration.ofSeconds(90)),
+                new ClusterCommand.Slow("etcd1", Duration.ofMillis(1500), Duration.ofHours(1)),
+                new ClusterCommand.Heal(Optional.of("etcd1")),
+                new ClusterCommand.Heal(Optional.empty()),
+                new ClusterCommand.Add(Optional.empty()),
+                new ClusterCommand.Add(Optional.of("spare")),
+                new ClusterCommand.Remove("etcd1"),
+                new ClusterCommand.Wipe("etcd2"),
+                new ClusterCommand.Down());
+    }
+
+    @ParameterizedTest
+    @MethodSource("orders")
+    void deliversEveryCommandAndReturnsResponse(ClusterCommand command) throws Exception {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+
+        assertThat(link.send(command)).contains("done: " + CommandCodec.format(command));
+        assertThat(executed).containsExactly(command);
+    }
+
+    @Test
+    void reportsFailureInOneLine() {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+
+        assertThatThrownBy(() -> link.send(new ClusterCommand.Kill("nobody")))
+                .isInstanceOf(ClusterException.class)
+                .hasMessage("there is no nobody");
+    }
+
+    @Test
+    void rejectsRequestsWithoutSecret() throws Exception {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+        OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()));
+
+        assertThatThrownBy(() -> guess.send(new ClusterCommand.Down())).hasMessage("no");
+        assertThat(executed).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "down",
+                "down now",
+                "start",
+                "start ",
+                "start a  b",
+                "POST / HTTP/1.1",
+                "stop  ",
+                "isolate etcd1",
+                "isolate etcd1 soon",
+                "slow etcd1 200ms",
+                "heal etcd1 etcd2"
+            })
+    void rejectsMalformedCommands(String words) throws Exception {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+        String secret = words.equals("down") ? "" : link.secret();
+
+        assertThat(raw(link.port(), secret + " " + words + "\n")).startsWith("error ");
+        assertThat(executed).isEmpty();
+    }
+
+    @Test
+    void disconnectsOnOverlongLine() throws Exception {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+
+        assertThat(raw(link.port(), "x".repeat(5_000))).isEmpty();
+        assertThat(link.send(new ClusterCommand.Down())).isPresent();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no such permissions")
+    void onlyTheUserCanReadTheSecret() throws Exception {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.commandPortFile())))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void findsNoOwnerAfterItExits() throws Exception {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+
+        port.close();
+
+        assertThat(OwnerLink.find(files)).isEmpty();
+        assertThat(link.send(new ClusterCommand.Down())).isEmpty();
+    }
+
+    /** A killed owner leaves its file behind, and another owner may be assigned the same port. */
+    @Test
+    void ignoresOtherClustersOwnerOnReusedPort() throws Exception {
+        OwnerLink link = OwnerLink.find(files).orElseThrow();
+
+        Files.writeString(
+                files.commandPortFile(), link.port() + " " + "0".repeat(link.secret().length()));
+
+        assertThat(OwnerLink.find(files)).isEmpty();
+        assertThat(OwnerLink.isOwned(files)).isFalse();
+    }
+
+    private static String raw(int port, String bytes) throws Exception {
+        try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream().write(bytes.getBytes(StandardCharsets.UTF_8));
+            InputStream in = socket.getInputStream();
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (SocketException _) {
+            // The server closed the connection during the write.
+            return "";
+        }
+    }
+}

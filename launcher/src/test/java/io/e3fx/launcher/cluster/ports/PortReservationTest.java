@@ -1,0 +1,29 @@
+package io.e3fx.launcher.cluster.ports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import org.junit.jupiter.api.Test;
+
+class PortReservationTest {
+
+    @Test
+    void aReservedBlockIsSkippedBeforeItsPortsAreUsed() throws Exception {
+        try (PortReservation first = PortReservation.take(PortReservation.BLOCKS - 1);
+                PortReservation second = PortReservation.take(PortReservation.BLOCKS - 1)) {
+            assertThat(second.basePort()).isNotEqualTo(first.basePort());
+        }
+    }
+
+    @Test
+    void aBlockWithABusyPortIsSkipped() throws Exception {
+        PortReservation first = PortReservation.take(0);
+        try (ServerSocket _ = new ServerSocket(first.basePort() + 11, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            first.close();
+            try (PortReservation second = PortReservation.take(0)) {
+                assertThat(second.basePort()).isNotEqualTo(first.basePort());
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.e3fx.node.api.http.auth;
+
+import io.e3fx.node.machine.EtcdApi;
+import io.e3fx.node.machine.State;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Recognizes the root users of one API (v2 or v3) in requests to the other. While only one API has auth enabled, the
+ * other API requires such a user for membership, maintenance, user and role changes; otherwise anyone could become its
+ * root. Thread-safe and non-blocking.
+ *
+ * @param api the API whose root users are accepted
+ */
+public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
+    /**
+     * Whether the caller is a root user: by name and password or, if it sends none, by its client certificate. Fails as {@link
+     * Bcrypt#check} does.
+     */
+    public CompletableFuture<Boolean> isRoot(
+            State state, BasicCredentials credentials, Optional<String> certifiedUser) {
+        return switch (credentials) {
+            case BasicCredentials.None() ->
+                CompletableFuture.completedFuture(
+                        certifiedUser.flatMap(name -> api.rootUser(state, name)).isPresent());
+            case BasicCredentials.Malformed() -> CompletableFuture.completedFuture(false);
+            case BasicCredentials.Basic basic ->
+                api.rootUser(state, basic.user())
+                        .flatMap(EtcdApi.RootUser::passwordHash)
+                        .map(hash -> bcrypt.check(basic.password(), hash))
+                        .orElseGet(() -> CompletableFuture.completedFuture(false));
+        };
+    }
+
+    /** The reason to give a caller who is not a root user. */
+    public String denial() {
+        return "auth is enabled on the %1$s API, so this request requires a %1$s user with the root role"
+                .formatted(api.text());
+    }
+}

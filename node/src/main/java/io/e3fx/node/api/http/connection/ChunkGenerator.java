@@ -1,0 +1,82 @@
+package io.e3fx.node.api.http.connection;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.eclipse.jetty.http.HttpGenerator;
+import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.util.BufferUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes each HTTP/1.1 chunk at once. Jetty (12.1.14) sends the CRLF that ends a chunk only with the next chunk, and
+ * clients that wait for it, such as urllib3 in Patroni, then see each watch event when the next one arrives.
+ *
+ * <p>It frames all writes but the last of a response, so Jetty never has a CRLF outstanding.
+ */
+public final class ChunkGenerator extends HttpGenerator {
+    private long nextChunkBytes;
+    private long unwrittenChunkBytes;
+    private boolean isCrlfDue;
+
+    /** Combines the next writes into one chunk. Their lengths must add up to exactly {@code bytes}. */
+    public void announceChunk(long bytes) {
+        nextChunkBytes = bytes;
+    }
+
+    /** Jetty calls this again after each flush, with the content consumed, until the result is {@code DONE}. */
+    @Override
+    public Result generateResponse(
+            MetaData.@Nullable Response info,
+            boolean head,
+            @Nullable ByteBuffer header,
+            @Nullable ByteBuffer chunk,
+            @Nullable ByteBuffer content,
+            boolean last)
+            throws IOException {
+        int length = BufferUtil.length(content);
+        boolean isUnchunked = isCommitted() && !isChunking();
+        if (last || head || isUnchunked || (length == 0 && !isCrlfDue)) {
+            return super.generateResponse(info, head, header, chunk, content, last);
+        }
+        if (chunk == null) {
+            return Result.NEED_CHUNK;
+        }
+        if (!isCommitted()) {
+            Result headers = super.generateResponse(info, false, header, chunk, null, false);
+            if (headers != Result.FLUSH || !isChunking()) {
+                return headers;
+            }
+        }
+        BufferUtil.clearToFill(chunk);
+        chunk.put(framing(length).getBytes(US_ASCII));
+        BufferUtil.flipToFlush(chunk, 0);
+        return Result.FLUSH;
+    }
+
+    /** Returns the framing to write before content of this length, or the chunk terminator if the length is 0. */
+    private String framing(int length) {
+        if (length == 0) {
+            isCrlfDue = false;
+            return "\r\n";
+        }
+        String sizeLine = "";
+        if (unwrittenChunkBytes == 0) {
+            unwrittenChunkBytes = Math.max(length, nextChunkBytes);
+            nextChunkBytes = 0;
+            sizeLine = Long.toHexString(unwrittenChunkBytes) + "\r\n";
+        }
+        unwrittenChunkBytes -= length;
+        isCrlfDue = unwrittenChunkBytes == 0;
+        return sizeLine;
+    }
+
+    @Override
+    public void reset() {
+        super.reset();
+        nextChunkBytes = 0;
+        unwrittenChunkBytes = 0;
+        isCrlfDue = false;
+    }
+}

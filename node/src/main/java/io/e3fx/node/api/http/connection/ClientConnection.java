@@ -1,0 +1,96 @@
+package io.e3fx.node.api.http.connection;
+
+import java.util.Optional;
+import org.eclipse.jetty.http.HttpGenerator;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.internal.HttpConnection;
+
+/**
+ * An HTTP/1.1 connection that differs from Jetty's by using a {@link ChunkGenerator}, and in two other ways.
+ *
+ * <p>It does not interpret the request target. Jetty would parse it as a file path and reject some targets that etcd
+ * serves or redirects, such as {@code /..} (case path-dots) and {@code /..;x}. Jetty is given {@code /?TARGET} instead,
+ * and {@code RequestTarget} parses the target.
+ *
+ * <p>Only one thread reads at a time. After a malformed request, Jetty (12.1.14) may start a second reader before the
+ * first has returned. Both then release the buffer to the pool, so two connections end up sharing it, and clients
+ * receive errors and parts of each other's responses.
+ */
+public final class ClientConnection extends HttpConnection {
+    private static final String WRAPPING = "/?";
+    private static final String NO_TARGET = "none:1";
+
+    private final Object reading = new Object();
+
+    private ClientConnection(HttpConfiguration configuration, Connector connector, EndPoint endPoint) {
+        super(configuration, connector, endPoint);
+    }
+
+    /** Returns the raw request target. etcd treats {@code #} as part of the target (case path-fragment). */
+    public static String target(Request request) {
+        HttpURI wrapped = request.getHttpURI();
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
+            return wrapped.getPathQuery();
+        }
+        String query = wrapped.getQuery() == null ? "" : wrapped.getQuery();
+        if (wrapped.getFragment() != null) {
+            return query + "#" + wrapped.getFragment();
+        }
+        return query.isEmpty() ? "/" : query; // CONNECT has no query
+    }
+
+    /** The generator that writes the response; empty over HTTP/2. */
+    public static Optional<ChunkGenerator> chunks(Request request) {
+        return request.getConnectionMetaData().getConnection() instanceof ClientConnection connection
+                ? Optional.of((ChunkGenerator) connection.getGenerator())
+                : Optional.empty();
+    }
+
+    @Override
+    protected HttpGenerator newHttpGenerator() {
+        return new ChunkGenerator();
+    }
+
+    /** Serializes reads. Nothing under the lock waits for another request, so the lock is held only briefly. */
+    @Override
+    public void onFillable() {
+        synchronized (reading) {
+            super.onFillable();
+        }
+    }
+
+    /**
+     * Wraps the request target. CONNECT, which is never served, gets a placeholder, because Jetty logs any target that
+     * is not a host and port. PRI is the HTTP/2 preface and is passed through.
+     */
+    @Override
+    protected HttpStreamOverHTTP1 newHttpStream(String method, String uri, HttpVersion version) {
+        if (HttpMethod.PRI.is(method)) {
+            return super.newHttpStream(method, uri, version);
+        }
+        String wrapped = HttpMethod.CONNECT.is(method) ? NO_TARGET : WRAPPING + uri;
+        return super.newHttpStream(method, wrapped, version);
+    }
+
+    /** Creates client connections. Thread-safe. */
+    public static final class Factory extends HttpConnectionFactory {
+        public Factory(HttpConfiguration configuration) {
+            super(configuration);
+        }
+
+        @Override
+        public Connection newConnection(Connector connector, EndPoint endPoint) {
+            var connection = new ClientConnection(getHttpConfiguration(), connector, endPoint);
+            connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
+            return configure(connection, connector, endPoint);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.e3fx.node.api.http.connection;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.Executor;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.thread.Scheduler;
+
+/** The socket-level end point of a client connection, underneath TLS if that is used. Thread-safe. */
+public final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNotice {
+    private final DisconnectWatch disconnectWatch;
+    private final HeldWrites writes = new HeldWrites(buffers -> super.flush(buffers));
+    private volatile boolean isDrained;
+
+    public ClientEndPoint(
+            SocketChannel channel, ManagedSelector selector, SelectionKey key, Scheduler scheduler, Executor executor) {
+        super(channel, selector, key, scheduler);
+        disconnectWatch = new DisconnectWatch(this, this::read, executor);
+    }
+
+    /** Returns the write buffer of the socket underneath {@code endPoint}, which may be a TLS end point. */
+    public static HeldWrites writesBelow(EndPoint endPoint) {
+        return endPoint instanceof EndPoint.Wrapper tls
+                ? writesBelow(tls.unwrap())
+                : ((ClientEndPoint) endPoint).writes;
+    }
+
+    @Override
+    public boolean flush(ByteBuffer... buffers) throws IOException {
+        return writes.flush(buffers);
+    }
+
+    @Override
+    protected void doShutdownOutput() {
+        var _ = writes.drain();
+        super.doShutdownOutput();
+    }
+
+    @Override
+    public void doClose() {
+        var _ = writes.drain();
+        super.doClose();
+    }
+
+    @Override
+    public void onDisconnect(Runnable action) {
+        disconnectWatch.begin(action);
+    }
+
+    @Override
+    public void stopDetecting() {
+        disconnectWatch.end();
+    }
+
+    @Override
+    public int fill(ByteBuffer buffer) throws IOException {
+        return disconnectWatch.fill(buffer);
+    }
+
+    /**
+     * Skips the read that follows a short read. Jetty reads until it gets no bytes, which costs an extra system call,
+     * and the selector reports new bytes anyway.
+     */
+    private int read(ByteBuffer buffer) throws IOException {
+        if (isDrained) {
+            isDrained = false;
+            return 0;
+        }
+        int bytes = super.fill(buffer);
+        isDrained = bytes > 0 && BufferUtil.space(buffer) > 0 && getConnection() instanceof HTTP2Connection;
+        return bytes;
+    }
+
+    @Override
+    protected void needsFillInterest() {
+        if (!disconnectWatch.wakesReader()) {
+            super.needsFillInterest();
+        }
+    }
+}

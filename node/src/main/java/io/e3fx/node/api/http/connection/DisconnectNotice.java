@@ -1,0 +1,31 @@
+package io.e3fx.node.api.http.connection;
+
+import java.util.Optional;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.server.Request;
+
+/** A connection that can detect a client disconnect while a request is in progress. Thread-safe. */
+public interface DisconnectNotice {
+
+    /**
+     * Returns the request's connection. Empty if its end point does not support detection, and for HTTP/2, which keeps
+     * reading and notifies its requests itself.
+     */
+    static Optional<DisconnectNotice> of(Request request) {
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
+            return Optional.empty();
+        }
+        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof DisconnectNotice notice
+                ? Optional.of(notice)
+                : Optional.empty();
+    }
+
+    /**
+     * Runs {@code action} once if the client closes its side before {@link #stopDetecting} is called. Only one action can
+     * be registered at a time.
+     */
+    void onDisconnect(Runnable action);
+
+    /** Stops detection and leaves further input to the next reader. */
+    void stopDetecting();
+}

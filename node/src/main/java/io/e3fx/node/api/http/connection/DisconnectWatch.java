@@ -1,0 +1,140 @@
+package io.e3fx.node.api.http.connection;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import org.eclipse.jetty.io.AbstractEndPoint;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects a client disconnect while a request is in progress. Jetty does not read from an HTTP/1.1 connection during
+ * that time, so the watchers of disconnected clients would accumulate. Pipelined requests are buffered for the next
+ * reader, up to a limit. A client that exceeds the limit is treated as disconnected, as is one that half-closes the
+ * connection (as in etcd). The end point delegates its reads to this class. Thread-safe.
+ */
+final class DisconnectWatch {
+    private static final byte[] NOTHING = {};
+
+    /** Enough for a whole request line. A client has no reason to send more after a pending request. */
+    private static final int MAX_READ_AHEAD_BYTES = 4 << 10;
+
+    /** The end point's underlying read operation. */
+    @FunctionalInterface
+    interface Reading {
+        int fill(ByteBuffer buffer) throws IOException;
+    }
+
+    private final AbstractEndPoint endPoint;
+    private final Reading reading;
+    private final Executor executor;
+    private final Object lock = new Object();
+
+    /** The active probe; guarded by the lock. */
+    private @Nullable Probe probe;
+
+    /** The bytes that the probe has read ahead; guarded by the lock. */
+    private byte[] ahead = NOTHING;
+
+    DisconnectWatch(AbstractEndPoint endPoint, Reading reading, Executor executor) {
+        this.endPoint = endPoint;
+        this.reading = reading;
+        this.executor = executor;
+    }
+
+    /** See {@link DisconnectNotice#onDisconnect}. */
+    void begin(Runnable action) {
+        Probe started = new Probe(action);
+        synchronized (lock) {
+            probe = started;
+            endPoint.tryFillInterested(started);
+        }
+    }
+
+    /** See {@link DisconnectNotice#stopDetecting}. */
+    void end() {
+        synchronized (lock) {
+            if (probe != null) {
+                probe = null;
+                endPoint.getFillInterest().onFail(new CancellationException("disconnect detection stopped"));
+            }
+        }
+    }
+
+    /** Reads on behalf of the connection, returning read-ahead bytes first. */
+    int fill(ByteBuffer buffer) throws IOException {
+        synchronized (lock) {
+            if (ahead.length > 0) {
+                int taken = Math.min(ahead.length, BufferUtil.space(buffer));
+                BufferUtil.append(buffer, ahead, 0, taken);
+                ahead = Arrays.copyOfRange(ahead, taken, ahead.length);
+                return taken;
+            }
+        }
+        return reading.fill(buffer);
+    }
+
+    /**
+     * Wakes the reader if read-ahead bytes are available. Returns false if the end point must wait for input instead.
+     */
+    boolean wakesReader() {
+        synchronized (lock) {
+            if (probe != null || ahead.length == 0) {
+                return false;
+            }
+        }
+        executor.execute(endPoint.getFillInterest()::fillable);
+        return true;
+    }
+
+    private final class Probe implements Callback {
+        private final Runnable action;
+
+        Probe(Runnable action) {
+            this.action = action;
+        }
+
+        @Override
+        public InvocationType getInvocationType() {
+            return InvocationType.NON_BLOCKING;
+        }
+
+        @Override
+        public void succeeded() {
+            synchronized (lock) {
+                if (probe != this) {
+                    return;
+                }
+                if (readAhead()) {
+                    // Must hold the lock: after end(), this would displace the connection's own read and close the
+                    // connection.
+                    endPoint.tryFillInterested(this);
+                    return;
+                }
+                probe = null;
+            }
+            action.run();
+        }
+
+        /** Returns false at end of stream or when the read-ahead buffer is full. */
+        private boolean readAhead() {
+            ByteBuffer more = BufferUtil.allocate(MAX_READ_AHEAD_BYTES - ahead.length);
+            try {
+                if (reading.fill(more) < 0) {
+                    return false;
+                }
+            } catch (IOException _) {
+                return false; // a reset is also a disconnect
+            }
+            if (more.hasRemaining()) {
+                int known = ahead.length;
+                ahead = Arrays.copyOf(ahead, known + more.remaining());
+                more.get(ahead, known, ahead.length - known);
+            }
+            return ahead.length < MAX_READ_AHEAD_BYTES;
+        }
+    }
+}

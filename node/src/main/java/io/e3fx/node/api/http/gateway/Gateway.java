@@ -1,0 +1,104 @@
+package io.e3fx.node.api.http.gateway;
+
+import io.e3fx.node.api.http.Api;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.RequestBody;
+import io.e3fx.node.api.http.RpcLimits;
+import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.grpc.GrpcText;
+import io.e3fx.node.api.http.rpc.Rpc;
+import io.e3fx.node.api.http.rpc.Rpcs;
+import io.e3fx.node.api.http.rpc.ServerCall;
+import com.google.protobuf.Message;
+import io.e3fx.node.stats.HttpMetrics;
+import java.time.Duration;
+import java.util.Optional;
+import org.eclipse.jetty.http.HttpHeader;
+
+/** The methods of the v3 API as JSON over HTTP: {@code POST /v3/SERVICE/METHOD}. */
+public final class Gateway implements Api {
+    private static final String ROOT = "/v3";
+    private static final String PREFIX = "/v3/";
+
+    /** The prefix used before etcd 3.4. */
+    private static final String OLD_PREFIX = "/v3beta/";
+
+    private static final CallStatus UNKNOWN_PATH = new CallStatus(StatusCode.NOT_FOUND, "Not Found");
+    private static final CallStatus NOT_POST = new CallStatus(StatusCode.UNIMPLEMENTED, "Method Not Allowed");
+
+    private final Rpcs methods;
+    private final RpcLimits limits;
+
+    public Gateway(Rpcs methods, RpcLimits limits) {
+        this.methods = methods;
+        this.limits = limits;
+    }
+
+    @Override
+    public boolean serves(String path) {
+        return methods.hasGateway() && isBelow(path);
+    }
+
+    private static boolean isBelow(String path) {
+        return path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX) || path.equals(ROOT);
+    }
+
+    @Override
+    public HttpMetrics.Endpoint group(String path) {
+        return HttpMetrics.Endpoint.OTHER;
+    }
+
+    @Override
+    public void handle(ServerExchange exchange) {
+        String path = exchange.target().path();
+        if (path.equals(ROOT)) {
+            exchange.headers().add(HttpHeader.LOCATION, PREFIX);
+            exchange.respondEmpty(301);
+            return;
+        }
+        Optional<Rpc<?, ?>> method = methods.byGatewayPath(path.substring(path.indexOf('/', 1) + 1));
+        if (method.isEmpty()) {
+            exchange.afterBody(() -> reject(exchange, UNKNOWN_PATH));
+        } else if (!exchange.method().equals("POST")) {
+            exchange.afterBody(() -> reject(exchange, NOT_POST));
+        } else {
+            call(exchange, method.get());
+        }
+    }
+
+    private <Q extends Message, R extends Message> void call(ServerExchange exchange, Rpc<Q, R> method) {
+        if (method.kind() != Rpc.Kind.UNARY) {
+            exchange.callback().exclude();
+        }
+        String wait = exchange.header("Grpc-Timeout").orElse("");
+        Optional<Duration> given = GrpcText.gatewayTimeout(wait);
+        if (given.isEmpty() && !wait.isEmpty()) {
+            exchange.afterBody(() ->
+                    reject(exchange, new CallStatus(StatusCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + wait)));
+            return;
+        }
+        Optional<Duration> timeout = given.filter(time -> !time.isZero());
+        // Over HTTP/1.1, no response is sent before the request body ends, so read all requests first.
+        exchange.readBody(
+                limits.json(),
+                new RequestBody.Handlers(
+                        body -> new ServerCall<>(
+                                        exchange.request(),
+                                        exchange.callback(),
+                                        new JsonWire<>(exchange, method, body),
+                                        method.opener(),
+                                        exchange.resources())
+                                .start(timeout),
+                        () -> reject(
+                                exchange,
+                                RpcLimits.tooLong(
+                                        limits.json().bytes() + 1L,
+                                        limits.json().bytes())),
+                        () -> reject(exchange, RpcLimits.NO_CAPACITY)));
+    }
+
+    private static void reject(ServerExchange exchange, CallStatus status) {
+        JsonWire.reject(exchange, status, exchange.callback());
+    }
+}

@@ -1,0 +1,47 @@
+package io.e3fx.node.api.http.gateway;
+
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.GoSyntax;
+import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.CallWire;
+import com.google.protobuf.Message;
+import java.util.Arrays;
+
+/** Reads a sequence of JSON messages as etcd's gateway does. Not thread-safe; its call uses it serially. */
+final class JsonMessages<Q extends Message> {
+    private static final int MAX_COPIED_REST_BYTES = 1024;
+
+    private byte[] text;
+    private final Q empty;
+    private int at;
+
+    JsonMessages(byte[] text, Q empty) {
+        this.text = text;
+        this.empty = empty;
+    }
+
+    @SuppressWarnings("unchecked") // a message's builder makes messages of its type
+    CallWire.Inbound<Q> next() {
+        while (at < text.length && " \t\r\n".indexOf(text[at]) >= 0) {
+            at++;
+        }
+        if (at == text.length) {
+            return new CallWire.Inbound.End<>();
+        }
+        try {
+            int start = at;
+            at = GoSyntax.end(text, start);
+            Message.Builder message = empty.newBuilderForType();
+            JsonReader.read(start == 0 && at == text.length ? text : Arrays.copyOfRange(text, start, at), message);
+            if (text.length - at <= MAX_COPIED_REST_BYTES) {
+                // The call may wait long for its response; it must not keep a large body alive.
+                text = Arrays.copyOfRange(text, at, text.length);
+                at = 0;
+            }
+            return new CallWire.Inbound.Message<>((Q) message.build());
+        } catch (GoSyntax.SyntaxException | JsonReader.MismatchException e) {
+            return new CallWire.Inbound.Rejected<>(
+                    new CallStatus(StatusCode.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.e3fx.node.api.http.rpc;
+
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/** The context of one RPC, as seen by the method implementation. Thread-safe. */
+public interface Call {
+    /**
+     * Returns a request metadata value, such as {@code token}. The gateway takes metadata from the HTTP headers {@code
+     * Authorization} (the token) and {@code Grpc-Metadata-NAME}.
+     *
+     * @param name in lower case
+     */
+    Optional<String> metadata(String name);
+
+    /**
+     * Returns the user named by the client certificate, if {@code --client-cert-auth} is set. Always empty for gateway
+     * calls, as in etcd.
+     */
+    Optional<String> certifiedUser();
+
+    /**
+     * Returns the executor for work proportional to the data size. Methods are invoked on a thread that many clients
+     * share.
+     */
+    Executor pool();
+
+    /**
+     * Signals that {@link ResponseStream#next()} has more to return. May be called on any thread, including the apply
+     * thread.
+     */
+    void wakeUp();
+}

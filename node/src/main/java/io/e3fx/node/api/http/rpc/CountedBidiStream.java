@@ -1,0 +1,60 @@
+package io.e3fx.node.api.http.rpc;
+
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.StatusCode;
+import com.google.protobuf.Message;
+import io.e3fx.node.stats.CallMetrics;
+
+/** Records metrics for a call: its start, its end and the size of its messages. */
+final class CountedBidiStream<Q extends Message, R extends Message> implements BidiStream<Q, R> {
+    private final BidiStream<Q, R> delegate;
+    private final CallMetrics.Method calls;
+    private final long startNanos = System.nanoTime();
+
+    /** Remains CANCELLED if the client disconnects. */
+    private StatusCode outcome = StatusCode.CANCELLED;
+
+    CountedBidiStream(BidiStream<Q, R> delegate, CallMetrics.Method calls) {
+        this.delegate = delegate;
+        this.calls = calls;
+        calls.startedAt();
+    }
+
+    @Override
+    public boolean acceptsRequests() {
+        return delegate.acceptsRequests();
+    }
+
+    @Override
+    public void receive(Q request) {
+        calls.received(request.getSerializedSize());
+        delegate.receive(request);
+    }
+
+    @Override
+    public void receivedAll() {
+        delegate.receivedAll();
+    }
+
+    @Override
+    public Next<R> next() {
+        return delegate.next();
+    }
+
+    @Override
+    public void sending(int bytes) {
+        calls.sent(bytes);
+    }
+
+    @Override
+    public void endsWith(CallStatus status) {
+        outcome = status.code();
+        delegate.endsWith(status);
+    }
+
+    @Override
+    public void close() {
+        calls.ended(outcome.goName(), System.nanoTime() - startNanos);
+        delegate.close();
+    }
+}

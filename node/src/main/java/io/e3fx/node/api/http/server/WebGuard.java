@@ -1,0 +1,167 @@
+package io.e3fx.node.api.http.server;
+
+import io.e3fx.node.cluster.MemberUrl;
+import io.e3fx.text.GoFormat;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Protects a member on the user's machine from web pages, which etcd's CORS headers would allow. Rejects:
+ * <ul>
+ * <li>(a) a request that the browser marks as coming from another site, unless {@code --cors} lists its origin;
+ * <li>(b) a write with a foreign {@code Origin}, for browsers that send only that header;
+ * <li>(c) on loopback, a {@code Host} with an unknown dotted name, which indicates DNS rebinding. IP addresses,
+ *     single-label names, and this machine's names under {@code localhost} and {@code internal} are accepted, because
+ *     they cannot be registered on the internet (docs/etcd.md).
+ * </ul>
+ *
+ * <p>{@code *}, the default of {@code --cors} and {@code --host-whitelist}, does not admit foreign pages. Immutable.
+ */
+final class WebGuard {
+    /** The names by which containers reach their host. */
+    private static final Set<String> CONTAINER_HOST_NAMES = Set.of("host.docker.internal", "host.containers.internal");
+
+    private final Set<String> namedOrigins;
+    private final Set<String> hostWhitelist;
+    private final Set<String> knownHosts;
+
+    /**
+     * Why a request is rejected.
+     *
+     * @param status 403 or 421
+     * @param text a human-readable reason
+     */
+    record Rejection(int status, String text) {}
+
+    /** The kind of listener that received the request. */
+    enum Listener {
+        LOOPBACK,
+        OTHER,
+        /** TLS. As in etcd, any host name is accepted, because the client has checked it against the certificate. */
+        SECURE
+    }
+
+    WebGuard(ApiSettings.Access access, List<MemberUrl> advertisedClientUrls) {
+        namedOrigins = access.corsOrigins();
+        hostWhitelist = access.hostWhitelist();
+        knownHosts = new HashSet<>();
+        hostWhitelist.forEach(host -> knownHosts.add(host.toLowerCase(Locale.ROOT)));
+        advertisedClientUrls.stream()
+                .filter(url -> !url.isSocket())
+                .forEach(url -> knownHosts.add(url.host().toLowerCase(Locale.ROOT)));
+    }
+
+    /**
+     * Returns the rejection, or empty if the request is allowed.
+     *
+     * @param authority the host and port in the request line; empty if it has none
+     */
+    Optional<Rejection> check(String method, String authority, HttpFields headers, Listener listener) {
+        String host = headers.get(HttpHeader.HOST);
+        // Browsers repeat the host of an absolute target in the Host header, so both need checking only with a
+        // whitelist (case absolute-form).
+        String target = hostWhitelist.contains("*") ? "" : authority;
+        for (String named : List.of(target, host == null ? "" : host)) {
+            if (!named.isEmpty() && !isServed(hostName(named), listener)) {
+                return Optional.of(misdirected(hostName(named)));
+            }
+        }
+        String site = headers.get("Sec-Fetch-Site");
+        boolean fromElsewhere = "cross-site".equals(site) || "same-site".equals(site);
+        List<String> origins = headers.getValuesList(HttpHeader.ORIGIN);
+        if (fromElsewhere && (origins.isEmpty() || !namedOrigins.containsAll(origins))) {
+            return Optional.of(foreign());
+        }
+        boolean foreignOrigin =
+                origins.stream().anyMatch(origin -> !namedOrigins.contains(origin) && !isOwn(origin, host, listener));
+        return isWriting(method) && foreignOrigin ? Optional.of(foreign()) : Optional.empty();
+    }
+
+    private static boolean isWriting(String method) {
+        return switch (method) {
+            case "GET", "HEAD", "OPTIONS" -> false;
+            default -> true;
+        };
+    }
+
+    private static boolean isOwn(String origin, @Nullable String host, Listener listener) {
+        boolean isSecure = listener == Listener.SECURE;
+        String own = (isSecure ? "https://" : "http://") + (host == null ? "" : host);
+        String defaultPort = isSecure ? ":443" : ":80";
+        return without(defaultPort, origin).equals(without(defaultPort, own));
+    }
+
+    private static String without(String port, String origin) {
+        String lower = origin.toLowerCase(Locale.ROOT);
+        return lower.endsWith(port) ? lower.substring(0, lower.length() - port.length()) : lower;
+    }
+
+    /**
+     * Returns whether the host name is accepted. Loopback listeners always accept names that cannot be registered on
+     * the internet. Other listeners apply the whitelist as strictly as etcd.
+     */
+    private boolean isServed(String host, Listener listener) {
+        return switch (listener) {
+            case LOOPBACK -> !isDottedName(host) || isThisMachine(host) || isKnown(host);
+            case OTHER -> hostWhitelist.contains("*") || isKnown(host);
+            case SECURE -> true;
+        };
+    }
+
+    private static boolean isThisMachine(String host) {
+        String name = withoutFinalDot(host.toLowerCase(Locale.ROOT));
+        return name.endsWith(".localhost") || CONTAINER_HOST_NAMES.contains(name);
+    }
+
+    private boolean isKnown(String host) {
+        String name = host.toLowerCase(Locale.ROOT);
+        return knownHosts.contains(name) || knownHosts.contains(withoutFinalDot(name));
+    }
+
+    /**
+     * Returns whether the host contains a dot and is not an IP address. IPv6 addresses contain a colon; IPv4 addresses,
+     * even abbreviated, end in a number.
+     */
+    private static boolean isDottedName(String host) {
+        String name = withoutFinalDot(host);
+        int dot = name.lastIndexOf('.');
+        boolean endsNumeric =
+                dot + 1 < name.length() && name.substring(dot + 1).chars().allMatch(c -> c >= '0' && c <= '9');
+        return dot >= 0 && !name.contains(":") && !endsNumeric;
+    }
+
+    private static String withoutFinalDot(String host) {
+        return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    }
+
+    /** The host without its port, and an IPv6 address without its brackets. */
+    private static String hostName(String host) {
+        if (host.startsWith("[")) {
+            int end = host.indexOf(']');
+            return end < 0 ? host : host.substring(1, end);
+        }
+        int colon = host.lastIndexOf(':');
+        return colon < 0 ? host : host.substring(0, colon);
+    }
+
+    private static Rejection foreign() {
+        return new Rejection(
+                403,
+                "The request was rejected because it came from a web page of another origin. To"
+                        + " allow that origin, start the member with --cors=ORIGIN");
+    }
+
+    private static Rejection misdirected(String host) {
+        return new Rejection(
+                421,
+                ("The request was rejected because this member does not accept the host name %s. To"
+                                + " allow that name, start the member with --host-whitelist=NAME")
+                        .formatted(GoFormat.quoted(host)));
+    }
+}

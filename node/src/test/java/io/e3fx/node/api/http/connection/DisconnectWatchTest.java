@@ -1,0 +1,77 @@
+package io.e3fx.node.api.http.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.eclipse.jetty.io.ByteArrayEndPoint;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A response completes just as the watch registers its interest in reading. If that registration outlived the watch, the
+ * connection could not register its own, and Jetty would close it.
+ */
+@Timeout(30)
+class DisconnectWatchTest {
+    private final RacingEndPoint endPoint = new RacingEndPoint();
+    private final DisconnectWatch watch = new DisconnectWatch(endPoint, endPoint::fill, Runnable::run);
+    private final Thread response = Thread.ofPlatform().unstarted(watch::end);
+    private final AtomicBoolean disconnected = new AtomicBoolean();
+
+    @Test
+    void connectionCanReadIfTheResponseCompletesAsTheWatchBegins() throws Exception {
+        endPoint.racesWithResponse = true;
+
+        watch.begin(() -> disconnected.set(true));
+
+        assertConnectionCanRead();
+    }
+
+    @Test
+    void connectionCanReadIfTheResponseCompletesAsTheNextRequestArrives() throws Exception {
+        watch.begin(() -> disconnected.set(true));
+        endPoint.racesWithResponse = true;
+
+        endPoint.addInput("GET /next");
+
+        assertConnectionCanRead();
+        ByteBuffer request = BufferUtil.allocate(64);
+        watch.fill(request);
+        assertThat(BufferUtil.toString(request)).isEqualTo("GET /next");
+    }
+
+    private void assertConnectionCanRead() throws InterruptedException {
+        response.join();
+        assertThat(endPoint.getFillInterest().tryRegister(Callback.NOOP))
+                .as("the connection can register its read")
+                .isTrue();
+        assertThat(disconnected).isFalse();
+    }
+
+    /** Before a registration, runs the response until it has finished or needs a lock of the registering thread. */
+    private final class RacingEndPoint extends ByteArrayEndPoint {
+        private boolean racesWithResponse;
+
+        @Override
+        public boolean tryFillInterested(Callback callback) {
+            if (racesWithResponse) {
+                response.start();
+                while (response.isAlive() && !waitsForCurrentThread(response)) {
+                    Thread.yield();
+                }
+            }
+            return super.tryFillInterested(callback);
+        }
+
+        private static boolean waitsForCurrentThread(Thread thread) {
+            ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
+            long current = Thread.currentThread().threadId();
+            return info != null && info.getLockOwnerId() == current;
+        }
+    }
+}

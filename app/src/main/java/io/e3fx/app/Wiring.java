@@ -94,7 +94,7 @@ public final class Wiring {
      * @param backup where the corrupt file was moved, so that the user can repair it
      */
     public void warnOfCorruptSettings(Path backup) {
-        window.warn(Texts.load().get("settings.damaged", backup));
+        window.warn(Texts.load().get("settings.corrupt", backup));
     }
 
     private void warnOfUnsavedSettings(String cause) {

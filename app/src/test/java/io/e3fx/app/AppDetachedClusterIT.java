@@ -55,7 +55,7 @@ class AppDetachedClusterIT {
                     .isInstanceOfSatisfying(
                             ClusterControl.Outcome.Ready.class,
                             ready -> assertThat(ready.origin()).isEqualTo(ClusterControl.Origin.STARTED));
-            assertThat(earlier.setLifetime(ClusterControl.Lifetime.KEPT_RUNNING)).isEmpty();
+            assertThat(earlier.setLifetime(ClusterControl.Lifetime.DETACHED)).isEmpty();
         }
     }
 
@@ -80,7 +80,7 @@ class AppDetachedClusterIT {
         List<Long> pids = pids();
         assertThat(pids).hasSize(3);
         driver.await("the cluster is shown", START, driver::hasWorkspace);
-        driver.await("it is said", () -> toasts.contains("left running"));
+        driver.await("the message is shown", () -> toasts.contains("left running"));
         driver.await("live", START, () -> driver.shows("Live"));
         assertThat(pids()).isEqualTo(pids);
         CheckMenuItem keep = keep(robot);
@@ -88,7 +88,7 @@ class AppDetachedClusterIT {
         assertThat(keep.isDisable()).isFalse();
 
         robot.interact(keep::fire);
-        driver.await("they end with the application", () -> !keep.isSelected());
+        driver.await("the members exit with the app", () -> !keep.isSelected());
         driver.close();
 
         assertThat(pids).noneMatch(pid -> ProcessHandle.of(pid).isPresent());

@@ -107,10 +107,10 @@ class AppLocalClusterIT {
                 () -> driver.count(".member-chip.down") == 0 && driver.count(".member-chip.starting") == 0);
 
         driver.click("#stop-all");
-        driver.await("it is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
         driver.click("Start cluster");
         driver.await(
-                "it is back with its data",
+                "the cluster restarts with its data",
                 START,
                 () -> driver.shows("Live")
                         && driver.count(".member-chip.leader") == 1
@@ -131,7 +131,7 @@ class AppLocalClusterIT {
         driver.await("the pause", () -> driver.shows("Paused"));
         driver.await("no quorum", START, () -> driver.showsPartly("No quorum"));
         driver.await(
-                "it is still isolated",
+                "the member is still isolated",
                 () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
         driver.click("#heal-etcd1");
         driver.await("healed", START, () -> !driver.shows("Isolated") && driver.shows("Live"));
@@ -149,14 +149,14 @@ class AppLocalClusterIT {
             driver.click("#attach-local");
             driver.await("live", START, () -> driver.shows("Live"));
         }
-        driver.await("it is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
         Path broken = data.resolve("etcd2.etcd");
         Files.move(broken, folder.resolve("aside"));
         Files.writeString(broken, "a file where a folder should be");
 
         driver.click("Start cluster");
 
-        driver.await("it is back", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
+        driver.await("the cluster is running again", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
         driver.open("overview");
         driver.await("etcd2 has failed", () -> driver.shows("Failed"));
         driver.await(

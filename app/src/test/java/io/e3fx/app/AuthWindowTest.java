@@ -62,7 +62,7 @@ class AuthWindowTest extends KitWindow {
 
         driver.expect("the prompt", () -> driver.hasFocus("#accounts-password"));
         driver.press(KeyCode.ESCAPE);
-        driver.expect("it is closed", () -> driver.count("#accounts-password") == 0);
+        driver.expect("the dialog is closed", () -> driver.count("#accounts-password") == 0);
         driver.click("Sign in…");
         driver.expect("the dialog", () -> driver.hasFocus("#accounts-password"));
         assertThat(driver.count("#accounts-password")).isEqualTo(1);
@@ -192,7 +192,7 @@ class AuthWindowTest extends KitWindow {
 
     /** Uses the command, because a banner may still move the button. */
     private void edit(String text) {
-        driver.expect("it can be edited", () -> driver.isUsable("#edit"));
+        driver.expect("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(text);

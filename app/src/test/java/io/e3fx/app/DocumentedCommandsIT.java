@@ -41,20 +41,20 @@ class DocumentedCommandsIT {
     @Timeout(300)
     void documentedCommandsProduceDocumentedOutput() throws IOException, InterruptedException {
         assumeThat(Terminal.isPossible())
-                .as("users may make network namespaces here (Debian: iproute2)")
+                .as("unprivileged network namespaces are available (Debian: iproute2)")
                 .isTrue();
         prepareBuild();
         try (Terminal terminal = new Terminal(folder)) {
             assumeThat(terminal.type("which curl etcdctl && /sbin/ldconfig -p | grep gtk-3")
                             .status())
-                    .as("all is installed (Debian: curl, etcd-client, libgtk-3-0)")
+                    .as("the dependencies are installed (Debian: curl, etcd-client, libgtk-3-0)")
                     .isZero();
             String pages = Files.readString(Path.of("../README.md")) + Files.readString(Path.of("../docs/guide.md"));
             BLOCK.matcher(pages).results().forEach(block -> play(terminal, block));
 
             assertThat(terminal.type("kill -INT '%./e3fx up' && wait '%./e3fx up'")
                             .status())
-                    .as("how the members end by Ctrl+C")
+                    .as("how the members exit on Ctrl+C")
                     .isZero();
             terminal.type("rm packaging/target/run/1/lib/*");
         }
@@ -97,10 +97,10 @@ class DocumentedCommandsIT {
         Instant end = Instant.now().plus(DEADLINE);
         while (terminal.type(LONG_RUNNING.get(line)).status() != 0) {
             assertThat(terminal.type("kill -0 $! || cat shown"))
-                    .as("%s goes on", line)
+                    .as("%s continues", line)
                     .extracting(Terminal.Result::output)
                     .isEqualTo("");
-            assertThat(Instant.now()).as("%s is there in time", line).isBefore(end);
+            assertThat(Instant.now()).as("%s appears in time", line).isBefore(end);
         }
     }
 

@@ -178,7 +178,7 @@ class ExperimentsIT {
         driver.robot().interact(() -> model.holdProperty().set(Experiment.MAX_HOLD));
         begin(experiment);
         driver.await(
-                "the hold",
+                "the hold phase",
                 TIMEOUT,
                 () -> report(experiment).events().stream().anyMatch(ExperimentEvent.Holding.class::isInstance));
     }

@@ -39,7 +39,7 @@ class HistoryWindowTest extends KitWindow {
         assertThat(driver.shows("Version 2")).isTrue();
 
         driver.click("#revision-previous");
-        driver.expect("a step back", () -> driver.shows("Not live: revision 3") && rows().contains("a second"));
+        driver.expect("the previous revision", () -> driver.shows("Not live: revision 3") && rows().contains("a second"));
         assertThat(FxExtension.onFx(this::rows)).doesNotContain("later");
 
         openRevision("2");

@@ -29,7 +29,7 @@ class ImportExportWindowTest extends KitWindow {
         openPage(ApiVersion.V3);
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
-        driver.expect("it is selected", () -> driver.isInTree("/app/a"));
+        driver.expect("the key is selected", () -> driver.isInTree("/app/a"));
         run(ImportExportTool.IMPORT);
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
@@ -48,7 +48,7 @@ class ImportExportWindowTest extends KitWindow {
 
         run(ChangesTool.UNDO);
         driver.expect("undone together", () -> get("/app/c").isEmpty());
-        driver.expect("and the value before", () -> get("/app/b").equals("1"));
+        driver.expect("the previous value is restored", () -> get("/app/b").equals("1"));
         assertThat(get("/app/a")).isEqualTo("theirs");
     }
 
@@ -59,7 +59,7 @@ class ImportExportWindowTest extends KitWindow {
         openPage(ApiVersion.V3);
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
-        driver.expect("it is selected", () -> driver.isInTree("/app/in"));
+        driver.expect("the key is selected", () -> driver.isInTree("/app/in"));
         run(ImportExportTool.EXPORT);
         driver.expect("the keys", () -> driver.shows("2 keys. Read at revision 3."));
         choose("#export-format", FileFormat.CSV);
@@ -119,9 +119,9 @@ class ImportExportWindowTest extends KitWindow {
         openPage(ApiVersion.V3);
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
-        driver.expect("it is selected", () -> driver.isInTree("/app/a"));
+        driver.expect("the key is selected", () -> driver.isInTree("/app/a"));
         run(AppCommand.COPY_TO_CLUSTER);
-        driver.expect("the plan there", () -> driver.showsPartly("Copy 1 key"));
+        driver.expect("the plan for the target cluster", () -> driver.showsPartly("Copy 1 key"));
         driver.click("#dialog-action");
         assertThat(other.http("GET", "/v2/keys/app/a", "")).contains("\"value\":\"1\"");
     }

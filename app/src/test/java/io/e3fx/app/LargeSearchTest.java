@@ -77,9 +77,9 @@ class LargeSearchTest extends KitWindow {
                         .setText("nowhere"));
         Hold first = cluster.traffic().holdNextResponse(SentRequest::isRead);
         driver.press(KeyCode.ENTER);
-        driver.expect("it is in progress", () -> driver.isUsable("#search-stop"));
+        driver.expect("the search is running", () -> driver.isUsable("#search-stop"));
         driver.press(KeyCode.ESCAPE);
-        driver.expect("it stops", () -> driver.isUsable("#search-start"));
+        driver.expect("the search stops", () -> driver.isUsable("#search-start"));
         assertThat(status()).endsWith("Stopped");
         first.release();
 
@@ -92,7 +92,7 @@ class LargeSearchTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("the last key", () -> hits().size() == 1);
         driver.robot().clickOn(driver.label(last));
-        driver.expect("it is opened", () -> driver.value().equals(value(all - 1)));
+        driver.expect("the key is opened", () -> driver.value().equals(value(all - 1)));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }
 

@@ -57,7 +57,7 @@ class LeaseWindowTest extends KitWindow {
         driver.advance(ttl);
         driver.expect("the expiry", () -> !driver.isInTree("/session"));
         driver.advance(LEASE_POLL);
-        driver.expect("and the pane", () -> driver.shows("No leases"));
+        driver.expect("the pane is empty", () -> driver.shows("No leases"));
     }
 
     @Test
@@ -124,7 +124,7 @@ class LeaseWindowTest extends KitWindow {
         driver.advance(LEASE_POLL);
         driver.expect("its key", () -> leaseKeys().equals(List.of("/session/one")));
         driver.click("#leases-keys .list-cell:filled");
-        driver.expect("it is shown in the tree", () -> driver.value().equals("held"));
+        driver.expect("the key is shown in the tree", () -> driver.value().equals("held"));
         driver.click("#edit");
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("other");
@@ -134,7 +134,7 @@ class LeaseWindowTest extends KitWindow {
         driver.robot().interact(() -> driver.workspace().run(ChangesTool.UNDO));
         driver.expect("undone", () -> get("/session/one").equals("held"));
         driver.open("leases");
-        assertThat(leaseKeys()).as("on its lease all the while").containsExactly("/session/one");
+        assertThat(leaseKeys()).as("attached to its lease throughout").containsExactly("/session/one");
         driver.click("#leases-revoke");
         driver.expect("the confirmation", () -> driver.showsPartly("Revoke and delete 1 key"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -191,11 +191,11 @@ class LeaseWindowTest extends KitWindow {
         driver.robot().clickOn(driver.label("/session/300"));
         driver.click("#search-extend");
         confirm.run();
-        driver.expect("it has an hour more", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
+        driver.expect("the TTL is extended by an hour", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
         driver.click("#search-keep");
         confirm.run();
         driver.expect("no expiry", () -> expiringKeys().equals(List.of("/session/900")));
-        driver.expect("nor in the details", () -> timeLeft().equals("No expiry"));
+        driver.expect("the details show no expiry", () -> timeLeft().equals("No expiry"));
         assertThat(FxExtension.onFx(() -> driver.isUsable("#ttl-more-60"))).isFalse();
     }
 

@@ -65,10 +65,10 @@ class LocalCardsIT {
 
         choose("etcd1", "Remove\u2026");
         driver.click("#dialog-action");
-        driver.await("why not is said", () -> driver.showsToast("etcd1 is the last member"));
+        driver.await("the reason for the rejection is shown", () -> driver.showsToast("etcd1 is the last member"));
         driver.click("#add-member");
         driver.click("#dialog-action");
-        driver.await("it has joined", START, () -> driver.count(".member-chip.follower") == 1);
+        driver.await("the member has joined", START, () -> driver.count(".member-chip.follower") == 1);
         wipe("etcd2");
         driver.open("logs");
         driver.await("the merged logs", () -> log().contains("etcd1 | ") && log().contains("etcd2 | "));
@@ -76,14 +76,14 @@ class LocalCardsIT {
         driver.await("its log", () -> log().contains("etcd2") && !log().contains("etcd1 | "));
         int before = log().length();
         choose("etcd2", "Kill");
-        driver.await("it is down", START, () -> driver.count(".member-chip.down") == 1);
+        driver.await("the member is down", START, () -> driver.count(".member-chip.down") == 1);
         driver.click("#start-etcd2");
         driver.open("logs");
-        driver.await("the log goes on", START, () -> log().length() > before);
-        driver.await("it is back", START, () -> driver.count(".member-chip.follower") == 1);
+        driver.await("the log continues", START, () -> log().length() > before);
+        driver.await("the member is up again", START, () -> driver.count(".member-chip.follower") == 1);
         choose("etcd2", "Remove\u2026");
         driver.click("#dialog-action");
-        driver.await("it has left", START, () -> driver.count(".member-chip") == 1);
+        driver.await("the member is removed", START, () -> driver.count(".member-chip") == 1);
         Path data = new ClusterHome(home).folder("demo").resolve("etcd2.etcd");
         driver.await("its data is deleted", START, () -> !Files.exists(data));
 
@@ -99,8 +99,8 @@ class LocalCardsIT {
         driver.type(name);
         driver.click("#new-cluster-" + members);
         enterMemory("512m");
-        driver.await("it is shown", START, driver::hasWorkspace);
-        driver.await("it is live", START, () -> driver.shows("Live"));
+        driver.await("the cluster is shown", START, driver::hasWorkspace);
+        driver.await("the connection is live", START, () -> driver.shows("Live"));
         driver.await("its size", () -> driver.count(".member-chip") == members);
     }
 
@@ -116,7 +116,7 @@ class LocalCardsIT {
         choose(member, "Wipe\u2026");
         driver.click("#dialog-action");
         driver.await(
-                "it has joined again, as another member",
+                "the member has rejoined with a new ID",
                 START,
                 () -> !id(member).equals(before) && driver.count(".member-chip.follower") == 1);
     }
@@ -148,8 +148,8 @@ class LocalCardsIT {
     private void startDefaultCluster() {
         driver.click(".clusters .tab");
         driver.click("#start-local");
-        driver.await("the usual one", START, () -> driver.count(".member-chip") == 3);
-        driver.await("it is live", START, () -> driver.shows("Live"));
+        driver.await("the default cluster", START, () -> driver.count(".member-chip") == 3);
+        driver.await("the connection is live", START, () -> driver.shows("Live"));
     }
 
     /** Runs the welcome page's example commands verbatim. */
@@ -184,15 +184,15 @@ class LocalCardsIT {
         driver.await("the dialog is closed", () -> driver.count("#cluster-memory") == 0);
         assertThat(Files.readString(folder.resolve("cluster.json"))).contains("\"3g\"");
         driver.click("#start-cluster-" + name);
-        driver.await("it is shown again", START, driver::hasWorkspace);
-        driver.await("it is live", START, () -> driver.shows("Live"));
+        driver.await("the cluster is shown again", START, driver::hasWorkspace);
+        driver.await("the connection is live", START, () -> driver.shows("Live"));
         driver.click(".clusters .tab");
         driver.click("#stop-cluster-" + name);
         driver.click("#delete-cluster-" + name);
-        driver.await("what goes is named", () -> driver.showsPartly(folder.toString()));
+        driver.await("the folder to delete is named", () -> driver.showsPartly(folder.toString()));
         assertThat(Files.exists(folder)).isTrue();
         driver.click("#dialog-action");
-        driver.await("it is gone", () -> !Files.exists(folder));
+        driver.await("the folder is deleted", () -> !Files.exists(folder));
         driver.await("its tab, too", () -> !driver.shows(name + " (local)"));
         assertThat(driver.isUsable("#show-cluster-default")).isTrue();
     }

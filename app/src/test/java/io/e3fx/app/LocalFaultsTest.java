@@ -84,10 +84,10 @@ class LocalFaultsTest extends KitWindow {
         // The launcher moves a member whose port is taken.
         cluster.member("m1").listenAt(kit.freeEndpoint());
         driver.robot().clickOn("Start cluster");
-        driver.expect("ours, elsewhere", () -> driver.shows("Live"));
+        driver.expect("the local cluster is connected at another address", () -> driver.shows("Live"));
         assertThat(tabs()).containsOnlyOnce("Local cluster");
         driver.reveal("/k");
-        driver.expect("the draft is back", () -> driver.isUsable("#save"));
+        driver.expect("the draft is restored", () -> driver.isUsable("#save"));
         driver.click("#save");
         assertThat(cluster.http("GET", "/v2/keys/k", "")).contains("\"value\":\"mine\"");
         assertThat(other.http("GET", "/v2/keys/k", "")).contains("\"value\":\"theirs\"");
@@ -100,17 +100,17 @@ class LocalFaultsTest extends KitWindow {
         Session byName = byName(driver.workspace().cluster().endpoint(), updates);
         control.executeCommand(new ClusterCommand.Isolate(first, Duration.ofMinutes(5)));
         driver.advance(Duration.ofSeconds(2));
-        driver.expect("it is shown as isolated", () -> driver.shows("Isolated"));
+        driver.expect("the member is shown as isolated", () -> driver.shows("Isolated"));
         driver.advance(Duration.ofSeconds(5));
         driver.expect("another one is read from", () -> !readFrom().equals(first) && driver.shows("Live"));
         cluster.putV2("/k", "new");
-        driver.expect("what is new is shown", () -> driver.shows("/k"));
+        driver.expect("the new key is shown", () -> driver.shows("/k"));
         driver.expect(
                 "a session at an unadvertised address gets it too",
                 () -> updates.stream().anyMatch(update -> update instanceof WatchUpdate.Changed));
         byName.close();
         driver.reveal("/k");
-        driver.expect("it is selected", () -> driver.value().equals("new"));
+        driver.expect("the key is selected", () -> driver.value().equals("new"));
         driver.robot().interact(() -> driver.workspace().run(MemberComparisonTool.OPEN));
         driver.expect(
                 "only its copy is stale",
@@ -120,7 +120,7 @@ class LocalFaultsTest extends KitWindow {
         String second = readFrom();
         control.executeCommand(new ClusterCommand.Pause(second));
         driver.advance(Duration.ofSeconds(3));
-        driver.expect("it is shown as paused", () -> driver.shows("Paused"));
+        driver.expect("the member is shown as paused", () -> driver.shows("Paused"));
         driver.advance(Duration.ofSeconds(30));
         driver.expect("there is no quorum", () -> driver.showsPartly("No quorum"));
         assertThat(driver.shows("Live")).isFalse();
@@ -131,7 +131,7 @@ class LocalFaultsTest extends KitWindow {
 
         driver.open("overview");
         driver.expect(
-                "it is still isolated",
+                "the member is still isolated",
                 () -> driver.shows("Isolated") && driver.count(".member-link.partitioned") == 2);
         driver.click("#heal-" + first);
         driver.open("keys");
@@ -141,7 +141,7 @@ class LocalFaultsTest extends KitWindow {
         driver.expect("saved", () -> !driver.isUsable("#save"));
         control.executeCommand(new ClusterCommand.Resume(second));
         driver.advance(Duration.ofSeconds(5));
-        driver.expect("all are there", () -> driver.count(".member-chip.follower") == 2);
+        driver.expect("all are present", () -> driver.count(".member-chip.follower") == 2);
     }
 
     @Test
@@ -163,7 +163,7 @@ class LocalFaultsTest extends KitWindow {
             driver.click("#dialog-action");
             driver.advance(Duration.ofSeconds(5));
             driver.expect("the leader is down", () -> driver.count(".member-chip.down") == 1);
-            driver.expect("it has ended", () -> task().state() instanceof Task.State.Finished);
+            driver.expect("the task has finished", () -> task().state() instanceof Task.State.Finished);
             assertThat(((Task.State.Finished) task().state()).report().isAllDone())
                     .as("all done: %s", task().state())
                     .isTrue();
@@ -182,7 +182,7 @@ class LocalFaultsTest extends KitWindow {
                 _ -> {})) {
             session.start();
             driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
-            driver.expect("it has polled all members", () -> seen.stream().anyMatch(view -> view.upCount() == 3));
+            driver.expect("all members are polled", () -> seen.stream().anyMatch(view -> view.upCount() == 3));
             driver.open("overview");
             driver.click("#kill-m2");
             driver.advance(Duration.ofSeconds(2));

@@ -145,7 +145,7 @@ class Pictures {
         writeFor(Duration.ofSeconds(8));
         driver.robot().interact(() -> members.actions().execute(new ClusterCommand.StartAfter(leader, Duration.ZERO)));
         writeFor(Duration.ofSeconds(18));
-        driver.await("it is back", START, () -> members.clusterProperty().get().upCount() == 3);
+        driver.await("the member is up again", START, () -> members.clusterProperty().get().upCount() == 3);
         picture("timeline");
         driver.open("keys");
     }
@@ -300,7 +300,7 @@ class Pictures {
                         .queryTableView()
                         .getSelectionModel()
                         .selectFirst());
-        driver.await("what differs", () -> driver.isUsable("#difference"));
+        driver.await("the diff", () -> driver.isUsable("#difference"));
         picture("events");
     }
 
@@ -317,10 +317,10 @@ class Pictures {
         tool("drafts");
         fire("#tools-close");
         put(DATABASE, theirs);
-        driver.await("it is told", () -> showsText("banner.changed.title.v3"));
+        driver.await("the notification is shown", () -> showsText("banner.changed.title.v3"));
         picture("changed-meanwhile");
         run(AppCommand.SAVE);
-        driver.await("it is told", () -> showsText("banner.conflict.title.v3"));
+        driver.await("the notification is shown", () -> showsText("banner.conflict.title.v3"));
         picture("conflict");
         fire("#merge");
         driver.await("the merge", () -> driver.isUsable("#merge-result"));
@@ -413,7 +413,7 @@ class Pictures {
         run(EventsTool.OPEN);
         fire("#events-watch");
         put("/config/checkout/currency", "GBP");
-        driver.await("it is told", () -> driver.isUsable("#notice"));
+        driver.await("the notification is shown", () -> driver.isUsable("#notice"));
         picture("notice");
         fire("#notice-close");
         fire("#tools-close");
@@ -505,7 +505,7 @@ class Pictures {
     private void troubles() throws Exception {
         show(DATABASE);
         new V3Curl(url, List.of()).call("kv/deleterange", "{\"key\":\"%s\"}".formatted(V3Curl.base64(DATABASE)));
-        driver.await("it is gone", () -> showsText("editor.gone.title.DELETED"));
+        driver.await("the key is deleted", () -> showsText("editor.gone.title.DELETED"));
         picture("gone");
         driver.open("overview");
         driver.click("#kill-etcd2");
@@ -526,7 +526,7 @@ class Pictures {
         driver.open("overview");
         driver.click("#stop-all");
         driver.open("keys");
-        driver.await("it is said", START, () -> showsText("stale.stopped"));
+        driver.await("the message is shown", START, () -> showsText("stale.stopped"));
         driver.await("all are down", START, () -> driver.count(".member-chip.down") == 3);
         picture("stopped");
     }

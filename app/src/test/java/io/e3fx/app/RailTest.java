@@ -70,7 +70,7 @@ class RailTest extends KitWindow {
         driver.click("#page-leases");
         run(AppCommand.SAVE);
         driver.expect(
-                "saved in sight", () -> driver.isUsable("#edit") && get("/k10").equals("new"));
+                "the visible key is saved", () -> driver.isUsable("#edit") && get("/k10").equals("new"));
 
         driver.click("#page-access");
         run(ChangesTool.UNDO);

@@ -115,7 +115,7 @@ class RealEtcdWindowIT {
 
         driver.click("#delete");
         driver.click("#dialog-action");
-        driver.awaitCluster("it is gone", () -> get("/app/greeting").isEmpty());
+        driver.awaitCluster("the key is deleted", () -> get("/app/greeting").isEmpty());
         driver.await("its directory, too", () -> !driver.isInTree("/app"));
         driver.click("#toast-action");
         driver.awaitCluster("the restored key", () -> get("/app/greeting").equals("mine"));
@@ -173,7 +173,7 @@ class RealEtcdWindowIT {
         assertThat(driver.count("#health-banners .banner")).isEqualTo(1);
 
         reclaim();
-        driver.await("it stops", ProcessDriver.START, () -> driver.showsPartly("Still over quota"));
+        driver.await("the operation stops", ProcessDriver.START, () -> driver.showsPartly("Still over quota"));
         assertThat(etcdctl("alarm", "list")).contains("NOSPACE");
 
         etcdctl("del", "--prefix", "/big/");
@@ -198,8 +198,8 @@ class RealEtcdWindowIT {
                         .setText("production"));
         driver.click("#dialog-action");
 
-        driver.await("it is disarmed", ProcessDriver.START, () -> driver.showsPartly("NOSPACE is disarmed."));
-        driver.await("the banner goes", () -> driver.shows("Live") && !driver.shows(ALARM));
+        driver.await("the alarm is disarmed", ProcessDriver.START, () -> driver.showsPartly("NOSPACE is disarmed."));
+        driver.await("the banner disappears", () -> driver.shows("Live") && !driver.shows(ALARM));
         assertThat(etcdctl("alarm", "list")).isBlank();
         etcdctl("put", "/new", "accepted");
         assertThat(etcdctl("get", "/kept", "--print-value-only")).isEqualToIgnoringNewLines("yes");
@@ -249,7 +249,7 @@ class RealEtcdWindowIT {
     }
 
     private void type(String text) {
-        driver.await("it can be edited", () -> driver.isUsable("#edit"));
+        driver.await("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(text);
@@ -271,7 +271,7 @@ class RealEtcdWindowIT {
 
     private void reclaim() {
         driver.click("#reclaim-space");
-        driver.await("what is lost", () -> driver.showsPartly("all deleted keys are lost permanently"));
+        driver.await("the data loss warning", () -> driver.showsPartly("all deleted keys are lost permanently"));
         driver.click("#dialog-action");
     }
 

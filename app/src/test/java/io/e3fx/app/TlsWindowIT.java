@@ -96,7 +96,7 @@ class TlsWindowIT {
         driver.press(KeyCode.ENTER);
         driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
         restart();
-        driver.await("it is open again", ProcessDriver.START, () -> driver.shows("Live"));
+        driver.await("the connection is reopened", ProcessDriver.START, () -> driver.shows("Live"));
         for (int tabs = 0; tabs < 5 && driver.hasWorkspace(); tabs++) {
             driver.press(KeyCode.SHORTCUT, KeyCode.W);
         }
@@ -104,7 +104,7 @@ class TlsWindowIT {
         restart();
         assertThat(driver.hasWorkspace()).isFalse();
         driver.click("#connection-orders");
-        driver.await("live by the list", ProcessDriver.START, () -> driver.shows("Live"));
+        driver.await("connected from the saved connections", ProcessDriver.START, () -> driver.shows("Live"));
     }
 
     private void restart() throws InterruptedException {
@@ -127,7 +127,7 @@ class TlsWindowIT {
 
     /** Uses the command, because a banner may still move the button. */
     private void edit(String text) {
-        driver.await("it can be edited", () -> driver.isUsable("#edit"));
+        driver.await("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(text);

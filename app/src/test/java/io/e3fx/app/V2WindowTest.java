@@ -72,10 +72,10 @@ class V2WindowTest extends KitWindow {
         driver.reveal("/app/greeting");
 
         cluster.putV2("/app/second", "2");
-        driver.expect("a key beside it", () -> driver.shows("second"));
+        driver.expect("a sibling key", () -> driver.shows("second"));
         cluster.http("DELETE", "/v2/keys/app?recursive=true", "");
         driver.expect("the directory is gone", () -> !shownInTree("app"));
-        driver.expect("so is the key", () -> driver.shows("No longer exists"));
+        driver.expect("the key is shown as deleted", () -> driver.shows("No longer exists"));
     }
 
     @Test
@@ -117,7 +117,7 @@ class V2WindowTest extends KitWindow {
         driver.type("2");
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
         assertThat(getV2("/app/second")).contains("\"value\":\"2\"");
-        driver.expect("it is selected", () -> isSelected("/app/second"));
+        driver.expect("the key is selected", () -> isSelected("/app/second"));
 
         driver.press(KeyCode.ALT, KeyCode.DIGIT1);
         driver.press(KeyCode.DELETE);
@@ -160,9 +160,9 @@ class V2WindowTest extends KitWindow {
         driver.expect("the missed directory", () -> shownInTree("new"));
         assertThat(isSelected("/open/inner/key55")).as("still selected").isTrue();
         assertThat(isOpen("/open") && isOpen("/open/inner")).as("still open").isTrue();
-        assertThat(isOpen("/closed")).as("opened by nobody").isFalse();
-        assertThat(driver.shows("key55")).as("still in sight").isTrue();
-        assertThat(scrolled()).as("place of the scroll bar").isEqualTo(scrolled, within(0.12));
+        assertThat(isOpen("/closed")).as("not expanded automatically").isFalse();
+        assertThat(driver.shows("key55")).as("still visible").isTrue();
+        assertThat(scrolled()).as("position of the scroll bar").isEqualTo(scrolled, within(0.12));
         assertThat(windows()).as("windows").isEqualTo(1);
         assertThat(driver.count(".notification")).as("notifications").isZero();
         assertThat(toasts.contains("")).as("any toast meanwhile").isFalse();
@@ -192,7 +192,7 @@ class V2WindowTest extends KitWindow {
         assertThat(getV2(key)).contains("by the first");
         driver.expect("the second is notified", () -> driver.showsPartly("Modified by another client"));
         driver.press(KeyCode.SHORTCUT, KeyCode.S);
-        driver.expect("it is rejected", () -> driver.showsPartly("Not saved: modified by another client"));
+        driver.expect("the save is rejected", () -> driver.showsPartly("Not saved: modified by another client"));
         assertThat(getV2(key)).contains("by the first").doesNotContain("by the second");
 
         driver.click("#merge");
@@ -258,7 +258,7 @@ class V2WindowTest extends KitWindow {
         cluster.putV2("/outside/a", "3");
         driver.expect("the new value", () -> driver.value().equals("3"));
         cluster.http("DELETE", "/v2/keys/outside?recursive=true", "");
-        driver.expect("it is shown as gone", () -> driver.shows("No longer exists"));
+        driver.expect("the key is shown as deleted", () -> driver.shows("No longer exists"));
         driver.open("overview");
         driver.expect("its address", () -> driver.showsPartly(cluster.url()));
         assertThat(driver.count("#start-m1"))

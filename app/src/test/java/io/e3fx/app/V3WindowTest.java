@@ -57,7 +57,7 @@ class V3WindowTest extends KitWindow {
 
         driver.click("#delete");
         driver.click("#dialog-action");
-        driver.expect("it is gone", () -> get("/app/greeting").isEmpty());
+        driver.expect("the key is deleted", () -> get("/app/greeting").isEmpty());
         driver.expect("its directory, too", () -> !driver.isInTree("/app"));
         driver.click("#toast-action");
         driver.expect("the restored key", () -> get("/app/greeting").equals("mine"));
@@ -151,9 +151,9 @@ class V3WindowTest extends KitWindow {
         assertThat(driver.hasFocus("#past-changes")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
-        driver.expect("it is back", () -> get("/app/greeting").startsWith("first"));
+        driver.expect("the key is restored", () -> get("/app/greeting").startsWith("first"));
         driver.click("#toast-action");
-        driver.expect("and undone", () -> get("/app/greeting").startsWith("second"));
+        driver.expect("the change is undone", () -> get("/app/greeting").startsWith("second"));
 
         driver.reveal("/old");
         driver.click("#bring-back");
@@ -163,7 +163,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("the folder is back", () -> get("/old/a").equals("1") && driver.isInTree("/old/b"));
         assertThat(get("/old/b/c")).isEqualTo("2");
         driver.click("#toast-action");
-        driver.expect("all of it is undone", () -> !driver.isInTree("/old"));
+        driver.expect("all changes are undone", () -> !driver.isInTree("/old"));
         assertThat(get("/old/a") + get("/old/b/c")).isEmpty();
     }
 
@@ -242,7 +242,7 @@ class V3WindowTest extends KitWindow {
         driver.reveal("/app/greeting");
         driver.expect("the value", () -> driver.value().equals("hello"));
         driver.robot().interact(() -> driver.workspace().run(EventsTool.WATCH));
-        driver.expect("its bell", () -> driver.count(".key-cell > .icon-bell") == 1);
+        driver.expect("the watch icon", () -> driver.count(".key-cell > .icon-bell") == 1);
         driver.click("#edit");
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("mine");
@@ -346,7 +346,7 @@ class V3WindowTest extends KitWindow {
         driver.robot().clickOn(driver.label("/deep/in/a/place"));
         driver.expect("opened", () -> driver.value().equals("needle"));
         driver.robot().interact(() -> driver.workspace().run(SearchTool.BOOKMARK));
-        driver.expect("its star", () -> driver.count(".key-cell > .icon-star") == 1);
+        driver.expect("the bookmark icon", () -> driver.count(".key-cell > .icon-star") == 1);
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         driver.robot().interact(() -> driver.workspace().run(AppCommand.GO_TO));
@@ -379,7 +379,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("the confirmation", () -> driver.hasFocus("#dialog-cancel"));
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Rejected.class);
         driver.click("#dialog-action");
-        driver.expect("it can be edited", () -> driver.isUsable("#edit"));
+        driver.expect("the key is editable", () -> driver.isUsable("#edit"));
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Applied.class);
         driver.click("#reinstate-guard");
         driver.expect("the banner again", () -> driver.count("#lift-guard") == 1);
@@ -425,10 +425,10 @@ class V3WindowTest extends KitWindow {
         driver.expect("the plan", () -> driver.showsPartly("Copy 2 keys"));
         driver.click("#dialog-action");
         driver.expect(
-                "both are there",
+                "both are present",
                 () -> get("/old/a").equals("1")
                         && cluster.entry("/old/in/b").orElseThrow().lease() != 0);
-        driver.expect("and shown", () -> driver.shows("/old"));
+        driver.expect("the key is shown", () -> driver.shows("/old"));
     }
 
     @Test
@@ -482,7 +482,7 @@ class V3WindowTest extends KitWindow {
     }
 
     private void type(String text) {
-        driver.expect("it can be edited", () -> driver.isUsable("#edit"));
+        driver.expect("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(text);

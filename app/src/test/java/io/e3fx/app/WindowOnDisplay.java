@@ -92,10 +92,10 @@ class WindowOnDisplay {
     @Test
     void movesKeyByDraggingAndUndoesIt() throws Exception {
         drag(driver.label("key"), driver.label("/to"));
-        driver.awaitCluster("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
-        driver.awaitCluster("and only there", () -> read("/from/key").contains("\"errorCode\":100"));
+        driver.awaitCluster("the target key exists", () -> read("/to/key").contains("\"value\":\"the value\""));
+        driver.awaitCluster("the source key is deleted", () -> read("/from/key").contains("\"errorCode\":100"));
         driver.click("#toast-action");
-        driver.awaitCluster("it is back", () -> read("/from/key").contains("\"value\":\"the value\""));
+        driver.awaitCluster("the key is restored", () -> read("/from/key").contains("\"value\":\"the value\""));
     }
 
     @Test
@@ -103,8 +103,8 @@ class WindowOnDisplay {
         driver.robot().press(KeyCode.CONTROL);
         drag(driver.label("key"), driver.label("/to"));
         driver.robot().release(KeyCode.CONTROL);
-        driver.awaitCluster("it is there", () -> read("/to/key").contains("\"value\":\"the value\""));
-        driver.await("it is told", () -> driver.isUsable("#toast-action"));
+        driver.awaitCluster("the target key exists", () -> read("/to/key").contains("\"value\":\"the value\""));
+        driver.await("the notification is shown", () -> driver.isUsable("#toast-action"));
         assertThat(read("/from/key")).contains("\"value\":\"the value\"");
     }
 
@@ -114,7 +114,7 @@ class WindowOnDisplay {
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
         drag(source, driver.label("/to"));
-        driver.awaitCluster("it is a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
+        driver.awaitCluster("the file is imported as a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }
 
     @Test
@@ -129,7 +129,7 @@ class WindowOnDisplay {
         driver.robot().interact(() -> showBeside(target));
         drag(driver.label("key"), target);
         driver.await("its value", () -> dropped.equals(List.of("key: the value")));
-        assertThat(read("/from/key")).as("it stays").contains("the value");
+        assertThat(read("/from/key")).as("the source key is unchanged").contains("the value");
     }
 
     @Test

@@ -76,7 +76,7 @@ class ClusterIdentityTest {
     void treatsLowerIndexAsRecreatedCluster() throws Exception {
         client.get("/a");
         etcdIndex = 5;
-        assertThat(client.get("/a").etcdIndex()).as("a read may be old").hasValue(5);
+        assertThat(client.get("/a").etcdIndex()).as("a read may be stale").hasValue(5);
         assertThat(failure(() -> client.set("/a", "1"))).isEqualTo(Attempt.Kind.OTHER_CLUSTER);
         assertThat(member.lines()).noneMatch(line -> line.startsWith("PUT"));
     }

@@ -193,7 +193,7 @@ class PeriodicProposalsTest {
         proposals.close();
 
         assertThat(ticker.join(Duration.ofSeconds(30)))
-                .as("the ticker has ended")
+                .as("the ticker has stopped")
                 .isTrue();
     }
 

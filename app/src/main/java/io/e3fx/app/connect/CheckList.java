@@ -42,7 +42,7 @@ final class CheckList extends VBox {
             if (done.isPresent()) {
                 getChildren().add(done(step, done.get()));
             } else if (next.filter(step::equals).isPresent()) {
-                getChildren().add(row(step, Icon.STARTING, "step-under-way", texts.get("check.now"), ""));
+                getChildren().add(row(step, Icon.STARTING, "step-in-progress", texts.get("check.now"), ""));
             } else {
                 getChildren().add(row(step, Icon.MORE, "step-waiting", "", ""));
             }

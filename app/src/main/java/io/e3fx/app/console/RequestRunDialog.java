@@ -165,7 +165,7 @@ public final class RequestRunDialog {
 
     private void send(RawRequest next) {
         send.setDisable(true);
-        status.setText(texts.get("run.underWay"));
+        status.setText(texts.get("run.inProgress"));
         Nodes.show(status, true);
         running = background.request(() -> sender.run(next), this::showResponse, this::showFailure);
     }

@@ -56,7 +56,7 @@ public final class CurlLine {
         VALUE_MISSING,
         FILE,
         NO_URL,
-        MORE_URLS,
+        MULTIPLE_URLS,
         NOT_ETCD,
         METHOD,
         /** A percent sign that is not followed by two hex digits. */
@@ -250,7 +250,7 @@ public final class CurlLine {
 
     private void takeUrl(String word) throws InvalidCommandException {
         if (url.isPresent()) {
-            throw invalid(Reason.MORE_URLS, word);
+            throw invalid(Reason.MULTIPLE_URLS, word);
         }
         url = Optional.of(word);
     }

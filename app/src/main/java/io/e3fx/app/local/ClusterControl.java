@@ -28,8 +28,8 @@ public interface ClusterControl {
 
     /** Whether the members keep running when the app exits. */
     enum Lifetime {
-        ENDS_WITH_APP,
-        KEPT_RUNNING
+        STOPS_WITH_APP,
+        DETACHED
     }
 
     /** The result of starting the cluster. Immutable. */

@@ -253,7 +253,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
     private HBox row(StartProgress.Step step) {
         Icon icon = switch (step.state()) {
             case WAITING -> Icon.MORE;
-            case UNDER_WAY -> Icon.STARTING;
+            case IN_PROGRESS -> Icon.STARTING;
             case DONE -> Icon.CHECK;
             case FAILED -> Icon.ERROR;
         };

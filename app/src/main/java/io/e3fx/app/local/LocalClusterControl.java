@@ -113,8 +113,8 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     public Optional<String> setLifetime(Lifetime lifetime) {
         return ifOpen(
                 switch (lifetime) {
-                    case KEPT_RUNNING -> LocalCluster::keepRunning;
-                    case ENDS_WITH_APP -> LocalCluster::endWithOwner;
+                    case DETACHED -> LocalCluster::keepRunning;
+                    case STOPS_WITH_APP -> LocalCluster::endWithOwner;
                 });
     }
 

@@ -38,7 +38,7 @@ public final class LocalClusters implements AutoCloseable {
         /** At least one member is running, regardless of who started it. */
         RUNNING,
         /** The cluster file is unreadable, so the cluster can only be deleted. */
-        DAMAGED
+        CORRUPT
     }
 
     /**
@@ -209,7 +209,7 @@ public final class LocalClusters implements AutoCloseable {
                     seen.layout().endpoints(),
                     seen.layout().settings().memory());
         } catch (ClusterException _) {
-            return new Known(cluster.name(), cluster.folder(), State.DAMAGED, List.of(), Optional.empty());
+            return new Known(cluster.name(), cluster.folder(), State.CORRUPT, List.of(), Optional.empty());
         }
     }
 }

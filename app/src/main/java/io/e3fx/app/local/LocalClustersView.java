@@ -77,7 +77,7 @@ public final class LocalClustersView extends VBox {
                 List.of(
                         button(cluster, "show", () -> actions.open(cluster)),
                         button(cluster, "stop", () -> actions.stop(cluster)));
-            case DAMAGED -> List.of(delete);
+            case CORRUPT -> List.of(delete);
         };
     }
 

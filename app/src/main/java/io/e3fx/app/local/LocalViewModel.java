@@ -165,7 +165,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         boolean isWanted = !keptRunning.get();
         background.run(
                 () -> control.setLifetime(
-                        isWanted ? ClusterControl.Lifetime.KEPT_RUNNING : ClusterControl.Lifetime.ENDS_WITH_APP),
+                        isWanted ? ClusterControl.Lifetime.DETACHED : ClusterControl.Lifetime.STOPS_WITH_APP),
                 problem -> {
                     report(problem);
                     if (phase.get() == Phase.RUNNING && problem.isEmpty()) {

@@ -15,7 +15,7 @@ public final class NewCluster {
 
     /** Whether a name can be used. */
     enum Verdict {
-        GOOD,
+        VALID,
         /** The name has characters that {@link ClusterName#isValid} does not allow. */
         NO_NAME,
         /** A cluster with this name exists. Case is ignored, because some file systems ignore it. */
@@ -28,7 +28,7 @@ public final class NewCluster {
         if (!ClusterName.isValid(name)) {
             return Verdict.NO_NAME;
         }
-        return taken.stream().anyMatch(name::equalsIgnoreCase) ? Verdict.TAKEN : Verdict.GOOD;
+        return taken.stream().anyMatch(name::equalsIgnoreCase) ? Verdict.TAKEN : Verdict.VALID;
     }
 
     /** Returns an unused name: the default cluster's, or else cluster2, cluster3, and so on. */

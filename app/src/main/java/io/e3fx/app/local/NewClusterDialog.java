@@ -128,7 +128,7 @@ public final class NewClusterDialog extends RequestDialog {
     protected void send() {
         String typed = name.getText().strip();
         switch (NewCluster.check(typed, taken)) {
-            case GOOD -> start(typed);
+            case VALID -> start(typed);
             case NO_NAME -> showError(texts.get("newCluster.noName"));
             case TAKEN -> showError(texts.get("newCluster.taken", typed));
         }

@@ -10,7 +10,7 @@ public record StartProgress(List<Step> steps) {
 
     public enum State {
         WAITING,
-        UNDER_WAY,
+        IN_PROGRESS,
         DONE,
         FAILED
     }
@@ -39,7 +39,7 @@ public record StartProgress(List<Step> steps) {
     }
 
     public static StartProgress initial() {
-        return new StartProgress(List.of(new Step(new Subject.Preparation(), State.UNDER_WAY, "")));
+        return new StartProgress(List.of(new Step(new Subject.Preparation(), State.IN_PROGRESS, "")));
     }
 
     /** Completes the preparation step, and adds steps for the members and the election. */
@@ -71,11 +71,11 @@ public record StartProgress(List<Step> steps) {
             case ClusterEvent.ProcessStarted started -> alreadyStarted(started.member());
             case ClusterEvent.ProcessFound found -> alreadyStarted(found.member());
             case ClusterEvent.Listening(var member, var endpoint) ->
-                become(new Subject.Member(member), State.UNDER_WAY, endpoint.toString())
+                become(new Subject.Member(member), State.IN_PROGRESS, endpoint.toString())
                         .change(
                                 new Subject.Leader(),
                                 step -> step.state() == State.WAITING
-                                        ? new Step(step.subject(), State.UNDER_WAY, "")
+                                        ? new Step(step.subject(), State.IN_PROGRESS, "")
                                         : step);
             case ClusterEvent.Ready(var member, var endpoint) ->
                 become(new Subject.Member(member), State.DONE, endpoint.toString());
@@ -87,7 +87,7 @@ public record StartProgress(List<Step> steps) {
     }
 
     private StartProgress alreadyStarted(String member) {
-        return become(new Subject.Member(member), State.UNDER_WAY, "");
+        return become(new Subject.Member(member), State.IN_PROGRESS, "");
     }
 
     private StartProgress become(Subject subject, State state, String details) {
@@ -98,7 +98,7 @@ public record StartProgress(List<Step> steps) {
     public StartProgress failed() {
         return new StartProgress(steps.stream()
                 .map(step ->
-                        step.state() == State.UNDER_WAY ? new Step(step.subject(), State.FAILED, step.details()) : step)
+                        step.state() == State.IN_PROGRESS ? new Step(step.subject(), State.FAILED, step.details()) : step)
                 .toList());
     }
 

@@ -85,7 +85,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand GO_TO_LINE =
             new AppCommand("goToLine", Optional.empty(), Optional.of("Shortcut+G"), Place.PAGE);
     public static final AppCommand WRAP = new AppCommand("wrap", Icon.WRAP, "Alt+Z", Place.PAGE).asToggle();
-    public static final AppCommand FORMAT = new AppCommand("layOut", Icon.LAY_OUT, "Shift+Alt+F", Place.PAGE);
+    public static final AppCommand FORMAT = new AppCommand("prettyPrint", Icon.PRETTY_PRINT, "Shift+Alt+F", Place.PAGE);
     public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE);
     public static final AppCommand FIT_COLUMNS = new AppCommand("fitColumns", Place.PAGE);
     public static final AppCommand RESET_COLUMNS = new AppCommand("resetColumns", Place.PAGE);

@@ -254,7 +254,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         }
         problem.hide();
         connect.setDisable(true);
-        connect.setText(context.texts().get("connect.underWay"));
+        connect.setText(context.texts().get("connect.inProgress"));
         context.background().runInterruptibly(() -> search(text), found -> searchFinished(text, found));
     }
 

@@ -20,7 +20,7 @@ public final class ConfirmDialog extends RequestDialog {
     /** Whether the action is destructive. */
     public enum Tone {
         /** Nothing is lost. */
-        CALM,
+        NEUTRAL,
         /** Data is deleted. */
         DANGER
     }

@@ -233,7 +233,7 @@ final class WriteFeatures {
                 cell.fixture().keepsQuorum(),
                 task(
                         KeyTally.of(KeyTally.Effect.UPDATE, paths.size()),
-                        access -> new TtlRun(access, paths, change, TtlRun.Notice.TELL, LIMITS, cell.clock())),
+                        access -> new TtlRun(access, paths, change, TtlRun.Notice.NOTIFY, LIMITS, cell.clock())),
                 after -> selected.forEach(
                         (name, entry) -> after.keys().put(name, new Entry(entry.value(), FlatKeys.NEW_LEASE))));
     }

@@ -122,7 +122,7 @@ class CurlLineTest {
                 "''|EMPTY",
                 "wget http://h/v2/keys/a|NOT_CURL",
                 "curl|NO_URL",
-                "curl h/v2/keys/a h/v2/keys/b|MORE_URLS",
+                "curl h/v2/keys/a h/v2/keys/b|MULTIPLE_URLS",
                 "curl http://h/metrics|NOT_ETCD",
                 "curl h/v2/keys/a -d @/etc/passwd|FILE",
                 "curl h/v2/keys/a --data-urlencode value@/etc/passwd|FILE",

@@ -29,7 +29,7 @@ public final class FakeControl implements ClusterControl {
     /** If present, changing the keep-running setting fails with this message. */
     volatile Optional<String> problem = Optional.empty();
 
-    volatile Lifetime lifetime = Lifetime.ENDS_WITH_APP;
+    volatile Lifetime lifetime = Lifetime.STOPS_WITH_APP;
     private volatile boolean isRunning;
     private final CountDownLatch down = new CountDownLatch(1);
 
@@ -43,12 +43,12 @@ public final class FakeControl implements ClusterControl {
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());
         }
-        return adopt(events).orElseGet(() -> ready(Origin.STARTED, Lifetime.ENDS_WITH_APP));
+        return adopt(events).orElseGet(() -> ready(Origin.STARTED, Lifetime.STOPS_WITH_APP));
     }
 
     @Override
     public Optional<Outcome.Ready> adopt(Consumer<ClusterEvent> events) {
-        return isLeftRunning ? Optional.of(ready(Origin.FOUND, Lifetime.KEPT_RUNNING)) : Optional.empty();
+        return isLeftRunning ? Optional.of(ready(Origin.FOUND, Lifetime.DETACHED)) : Optional.empty();
     }
 
     private Outcome.Ready ready(Origin origin, Lifetime now) {
@@ -94,7 +94,7 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public void close() {
-        isRunning = lifetime == Lifetime.KEPT_RUNNING && isRunning;
+        isRunning = lifetime == Lifetime.DETACHED && isRunning;
         isLeftRunning = isRunning;
         down.countDown();
     }

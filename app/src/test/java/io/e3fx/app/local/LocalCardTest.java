@@ -86,11 +86,11 @@ class LocalCardTest {
 
         robot.clickOn("#keep-running");
         expect(() -> keep(robot).isSelected());
-        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.KEPT_RUNNING);
+        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.DETACHED);
 
         robot.clickOn("#keep-running");
         expect(() -> !keep(robot).isSelected());
-        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.ENDS_WITH_APP);
+        assertThat(control.lifetime).isEqualTo(ClusterControl.Lifetime.STOPS_WITH_APP);
     }
 
     @Test

@@ -9,7 +9,7 @@ class NewClusterTest {
 
     @Test
     void rejectsInvalidNamesAndDuplicatesIgnoringCase() {
-        assertThat(NewCluster.check("demo", List.of("default"))).isEqualTo(NewCluster.Verdict.GOOD);
+        assertThat(NewCluster.check("demo", List.of("default"))).isEqualTo(NewCluster.Verdict.VALID);
         assertThat(NewCluster.check("Demo", List.of("demo"))).isEqualTo(NewCluster.Verdict.TAKEN);
         assertThat(NewCluster.check("../demo", List.of())).isEqualTo(NewCluster.Verdict.NO_NAME);
         assertThat(NewCluster.check("", List.of())).isEqualTo(NewCluster.Verdict.NO_NAME);

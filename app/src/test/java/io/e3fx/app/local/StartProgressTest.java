@@ -17,13 +17,13 @@ class StartProgressTest {
     void stepsGoFromWaitingToDone() {
         StartProgress progress = prepared.after(new ClusterEvent.ProcessStarted("etcd1", 1))
                 .after(new ClusterEvent.ProcessStarted("etcd2", 2));
-        assertThat(states(progress)).containsExactly(State.DONE, State.UNDER_WAY, State.UNDER_WAY, State.WAITING);
+        assertThat(states(progress)).containsExactly(State.DONE, State.IN_PROGRESS, State.IN_PROGRESS, State.WAITING);
         Endpoint endpoint = Endpoint.parse("127.0.0.1:22379");
         progress = progress.after(new ClusterEvent.Listening("etcd2", endpoint));
-        assertThat(states(progress)).containsExactly(State.DONE, State.UNDER_WAY, State.UNDER_WAY, State.UNDER_WAY);
+        assertThat(states(progress)).containsExactly(State.DONE, State.IN_PROGRESS, State.IN_PROGRESS, State.IN_PROGRESS);
         assertThat(progress.steps().get(2).details()).isEqualTo(endpoint.toString());
         progress = progress.after(new ClusterEvent.Ready("etcd2", endpoint));
-        assertThat(states(progress)).containsExactly(State.DONE, State.UNDER_WAY, State.DONE, State.UNDER_WAY);
+        assertThat(states(progress)).containsExactly(State.DONE, State.IN_PROGRESS, State.DONE, State.IN_PROGRESS);
         progress = progress.after(new ClusterEvent.LeaderKnown("etcd2"));
         assertThat(progress.steps().getLast().details()).isEqualTo("etcd2");
     }

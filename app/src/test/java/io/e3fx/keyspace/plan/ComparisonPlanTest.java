@@ -86,7 +86,7 @@ class ComparisonPlanTest {
                         "/app/db/host", Kind.CHANGED,
                         "/app/db/port", Kind.NEW,
                         "/app/way/in", Kind.BLOCKED,
-                        "/app/mine", Kind.ONLY_HERE));
+                        "/app/mine", Kind.ONLY_IN_TARGET));
         assertThat(differences.list().stream()
                         .filter(one -> one.kind() == Kind.BLOCKED)
                         .flatMap(one -> one.blocker().stream())
@@ -101,9 +101,9 @@ class ComparisonPlanTest {
         here.use(api);
         String text =
                 "{\"kvs\":[{\"key\":\"%s\"}]}".formatted(Bytes.of("/app/a").base64());
-        assertThat(kinds(ofFile("a.json", text, "/app", Scope.THERE))).containsOnlyKeys("/app/a");
-        assertThat(kinds(ofFile("a.json", text, "/", Scope.THERE))).containsOnlyKeys("/app/a");
-        assertThat(kinds(ofFile("a.json", text, "/copy", Scope.THERE))).containsOnlyKeys("/copy/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/app", Scope.SOURCE_ONLY))).containsOnlyKeys("/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/", Scope.SOURCE_ONLY))).containsOnlyKeys("/app/a");
+        assertThat(kinds(ofFile("a.json", text, "/copy", Scope.SOURCE_ONLY))).containsOnlyKeys("/copy/app/a");
     }
 
     @ParameterizedTest
@@ -127,7 +127,7 @@ class ComparisonPlanTest {
     void keepsConcurrentChange(ApiVersion api) throws Exception {
         here.use(api);
         here.put("/app/a", "1");
-        Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.THERE);
+        Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.SOURCE_ONLY);
         here.put("/app/a", "theirs");
         assertThat(run(differences.runFor(Set.of(Key.of("/app/a")))).failures())
                 .singleElement()
@@ -145,15 +145,15 @@ class ComparisonPlanTest {
         here.put("/copy/c", "3");
         Differences result = planner()
                 .compareDirectory(
-                        there, Transfer.Kind.TAKE_OVER, new Transfer.Route(Key.ROOT, Key.of("/copy")), Scope.BOTH);
-        assertThat(kinds(result)).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_HERE));
+                        there, Transfer.Kind.IMPORT, new Transfer.Route(Key.ROOT, Key.of("/copy")), Scope.BOTH);
+        assertThat(kinds(result)).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_IN_TARGET));
     }
 
     @Test
     void skipsNamesThatV2WouldNormalize() throws Exception {
         here.use(ApiVersion.V2);
         String text = "{\"a//b\":\"1\",\"../c\":\"2\",\"d\":\"3\",\"d/e\":\"4\"}";
-        Differences differences = ofFile("a.json", text, "/app", Scope.THERE);
+        Differences differences = ofFile("a.json", text, "/app", Scope.SOURCE_ONLY);
         assertThat(kinds(differences))
                 .isEqualTo(Map.of(
                         "/app/d/e",
@@ -179,17 +179,17 @@ class ComparisonPlanTest {
         here.put("/app/list", "[1]");
         here.put("/app/mine", "x");
         assertThat(kinds(ofFile("a.json", "{\"list\":[1],\"k\":1}", "/app", Scope.BOTH)))
-                .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_HERE));
+                .isEqualTo(Map.of("/app/k", Kind.NEW, "/app/list", Kind.BLOCKED, "/app/mine", Kind.ONLY_IN_TARGET));
 
         String limited = "{\"kvs\":[{\"key\":\"%s\"}],\"more\":true,\"count\":3}"
                 .formatted(Bytes.of("/app/a").base64());
-        assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_HERE);
+        assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_IN_TARGET);
     }
 
     @Test
     void v3KeyMayAlsoBeDirectory() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
-        Differences result = planner().compareFile(file, naming(), "", Scope.THERE);
+        Differences result = planner().compareFile(file, naming(), "", Scope.SOURCE_ONLY);
         List<KeyNode> wanted =
                 result.list().stream().map(one -> one.wanted().orElseThrow()).toList();
         assertThat(wanted)

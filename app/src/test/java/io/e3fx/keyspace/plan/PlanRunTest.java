@@ -289,7 +289,7 @@ class PlanRunTest {
         source.write(new DirectoryWrite.Create(Key.of("/a"), new Ttl.Seconds(60)));
         source.put("/a/k", "1");
         Plan plan = new Planner(keys, limits, kit.clock())
-                .plan(source, Transfer.to(Kind.TAKE_OVER, Key.of("/a"), Key.of("/b")), _ -> {});
+                .plan(source, Transfer.to(Kind.IMPORT, Key.of("/a"), Key.of("/b")), _ -> {});
 
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactly(FlatDestination.ttlUnsupported(Key.of("/b")));

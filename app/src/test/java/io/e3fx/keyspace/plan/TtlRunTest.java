@@ -40,7 +40,7 @@ class TtlRunTest {
     void guardsKeysButNotDirectories() {
         long index = keys.put("/a", "1").node().modRevision();
         keys.mkdir("/d");
-        TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/a", "/d");
+        TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/a", "/d");
         assertThat(report.isAllDone()).isTrue();
         assertThat(keys.takeWrites())
                 .containsExactlyInAnyOrder(
@@ -62,7 +62,7 @@ class TtlRunTest {
         keys.put("/b", "2");
         keys.takeWrites();
         kit.clock().advance(Duration.ofMinutes(50));
-        TaskReport report = run(new Change.Extend(HOUR), Notice.TELL, "/a", "/b");
+        TaskReport report = run(new Change.Extend(HOUR), Notice.NOTIFY, "/a", "/b");
         assertThat(keys.takeWrites())
                 .extracting(write -> ((Write.Put) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
@@ -82,7 +82,7 @@ class TtlRunTest {
     @Test
     void doesNotResendValueWithLostBytes() {
         keys.put("/a", "\ufffd");
-        assertThat(run(new Change.To(HOUR), Notice.TELL, "/a").failures())
+        assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
         assertThat(run(new Change.Remove(), Notice.QUIET, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
@@ -94,7 +94,7 @@ class TtlRunTest {
     void reportsMissingKeyAndChangesOthers(ApiVersion api) {
         keys.use(api);
         keys.put("/a", "1");
-        TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/gone", "/a");
+        TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/gone", "/a");
         assertThat(report.failures())
                 .containsExactly(new TaskFailure.Changed(Key.of("/gone"), Optional.empty(), Optional.empty()));
         assertThat(report.doneCount()).isEqualTo(1);
@@ -106,7 +106,7 @@ class TtlRunTest {
         keys.use(api);
         keys.put("/a", "1");
         keys.traffic().beforeEach(SentRequest::isWrite, _ -> keys.put("/a", "theirs"));
-        TaskReport report = run(new Change.To(HOUR), Notice.TELL, "/a");
+        TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/a");
         assertThat(report.failures()).hasOnlyElementsOfType(TaskFailure.Changed.class);
         assertThat(keys.value("/a")).contains("theirs");
     }
@@ -116,7 +116,7 @@ class TtlRunTest {
         keys.use(ApiVersion.V3);
         keys.put("/d/k", "1");
 
-        assertThat(run(new Change.To(HOUR), Notice.TELL, "/d").failures())
+        assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/d").failures())
                 .containsExactly(FlatDestination.ttlUnsupported(Key.of("/d")));
     }
 

@@ -101,7 +101,7 @@ class JournaledKeysTest {
         assertThat(journalHolder.journal().entries())
                 .singleElement()
                 .satisfies(entry ->
-                        assertThat(entry.items().getFirst().change().kind()).isEqualTo(Change.Kind.UNANSWERED));
+                        assertThat(entry.items().getFirst().change().kind()).isEqualTo(Change.Kind.NO_RESPONSE));
     }
 
     @Test
@@ -214,7 +214,7 @@ class JournaledKeysTest {
         });
         assertThat(cluster.value("/k")).contains("theirs");
         assertThat(journalHolder.journal().nextUndo())
-                .as("the next undo takes another")
+                .as("the next undo skips this entry")
                 .isEmpty();
     }
 

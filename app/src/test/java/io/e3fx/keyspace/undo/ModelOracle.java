@@ -86,7 +86,7 @@ final class ModelOracle {
             }
             assertThat(edits.values())
                     .as(
-                            "a value lost, a lease changed or a write overwritten at revision %d; asked: %s",
+                            "a value lost, a lease changed or a write overwritten at revision %d; requested: %s",
                             revision, requested)
                     .isEmpty();
         }

@@ -182,7 +182,7 @@ final class ModelRun {
         cluster.delete(root + "/c/2/x");
         runWithoutFaults(plans(admin).restore(backup.session(), backup.keys(), root, revokedLeases));
         runWithoutFaults(plans(admin)
-                .importCsv(folder.resolve("keys.csv"), Map.of("2/x/y", "imported"), root + "/c", Scope.THERE));
+                .importCsv(folder.resolve("keys.csv"), Map.of("2/x/y", "imported"), root + "/c", Scope.SOURCE_ONLY));
     }
 
     private void runWithoutFaults(ModelOperation operation) {

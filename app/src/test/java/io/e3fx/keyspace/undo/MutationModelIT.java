@@ -91,7 +91,7 @@ abstract class MutationModelIT {
                 Plan plan = new Planner(v2, limits, InstantSource.system())
                         .plan(
                                 session.keys(),
-                                Transfer.to(Transfer.Kind.TAKE_OVER, Key.of("/odd"), Key.of("/copy")),
+                                Transfer.to(Transfer.Kind.IMPORT, Key.of("/odd"), Key.of("/copy")),
                                 _ -> {});
                 kit.clock()
                         .call(() -> new PlanRun(v2, plan.with(OnExisting.OVERWRITE), limits, InstantSource.system())
@@ -108,7 +108,7 @@ abstract class MutationModelIT {
         Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
         assertThatThrownBy(() ->
-                        plans.planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.THERE))
+                        plans.planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.SOURCE_ONLY))
                 .isInstanceOf(InvalidFileException.class);
     }
 

@@ -176,11 +176,11 @@ abstract class V3WritesScenarios {
     void aCopyFromAnotherClusterGrantsOneLeasePerSourceLease() throws Exception {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
-        assertThat(run(plan(Kind.TAKE_OVER, "/a", "/b")).isAllDone()).isTrue();
+        assertThat(run(plan(Kind.IMPORT, "/a", "/b")).isAllDone()).isTrue();
         assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
                 .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
         assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
-        assertThat(plan(Kind.TAKE_OVER, "/a/4", "/c").isPlain())
+        assertThat(plan(Kind.IMPORT, "/a/4", "/c").isPlain())
                 .as("skips the preview")
                 .isFalse();
     }
@@ -276,7 +276,7 @@ abstract class V3WritesScenarios {
         putLeased("/a/shared", "/b/shared", "/b/detached");
         put("/a/detached", "v");
         assertThat(plan(Kind.COPY, "/a", "/b").detachedCount()).isEqualTo(1);
-        assertThat(plan(Kind.TAKE_OVER, "/a", "/b").detachedCount()).isEqualTo(2);
+        assertThat(plan(Kind.IMPORT, "/a", "/b").detachedCount()).isEqualTo(2);
     }
 
     @Test
@@ -337,7 +337,7 @@ abstract class V3WritesScenarios {
         put("/k", "with a slash");
         put("k", "without");
 
-        Plan plan = plan(Kind.TAKE_OVER, "/", "/copy");
+        Plan plan = plan(Kind.IMPORT, "/", "/copy");
 
         assertThat(run(plan).failures())
                 .containsExactly(new TaskFailure.Blocked(Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));

@@ -305,7 +305,7 @@ final class MemberChanges {
             throw new ClusterException("member " + name + " already exists");
         }
         if (record.members().size() >= MAX_MEMBERS) {
-            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.MOST_MEMBERS, MAX_MEMBERS));
+            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.MEMBER_LIMIT, MAX_MEMBERS));
         }
         return name;
     }
@@ -334,7 +334,7 @@ final class MemberChanges {
         List<MemberLayout> serving = serving(name);
         if (serving.size() < all.size()) {
             throw new ClusterException(ClusterRejection.of(
-                    ClusterRejection.Reason.OTHERS_SILENT,
+                    ClusterRejection.Reason.OTHERS_UNRESPONSIVE,
                     all.stream()
                             .filter(member -> !serving.contains(member))
                             .map(MemberLayout::name)

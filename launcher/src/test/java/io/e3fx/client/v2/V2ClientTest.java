@@ -231,7 +231,7 @@ class V2ClientTest {
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(leaderless.requests())
-                    .as("the one that answered last is asked first")
+                    .as("the endpoint that responded last is tried first")
                     .hasSize(1);
         }
     }

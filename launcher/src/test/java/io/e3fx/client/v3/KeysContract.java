@@ -140,7 +140,7 @@ interface KeysContract extends ContractPart {
         Writes.applied(client, Write.delete(Key.of("/w/b")));
         assertThat(changes(client, Key.of("/w/b"), before))
                 .extracting(Event::action)
-                .as("of a key that came and went")
+                .as("events of a key that was created and deleted")
                 .containsExactly(Action.CREATE, Action.DELETE);
         Writes.applied(client, new Write.DeletePrefix(Key.of("/w")));
         conflicts(client, Write.delete(Key.of("/w/a")));

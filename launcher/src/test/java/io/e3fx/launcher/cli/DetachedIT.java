@@ -89,7 +89,7 @@ class DetachedIT {
         Process up = e3fx(output, "up");
         try {
             ClusterFixture.await(
-                    "it serves", TIMEOUT, () -> Files.readString(output).contains("Ctrl+C exits only this command."));
+                    "the cluster is ready", TIMEOUT, () -> Files.readString(output).contains("Ctrl+C exits only this command."));
             assertThat(run("ls").out()).contains("running", "3 of 3");
 
             up.destroy();
@@ -108,7 +108,7 @@ class DetachedIT {
         Files.delete(folder.resolve("stay"));
 
         ClusterFixture.await(
-                "all end", Duration.ofSeconds(10), () -> run("ls").out().contains("0 of 3"));
+                "all members exit", Duration.ofSeconds(10), () -> run("ls").out().contains("0 of 3"));
     }
 
     @Test

@@ -195,7 +195,7 @@ class MemberCommandsIT {
         assertThat(folder.resolve("etcd4.etcd")).doesNotExist();
         assertThat(folder.resolve("etcd4.log")).doesNotExist();
         assertThat(Files.readString(folder.resolve("processes.json"))).doesNotContain("etcd4");
-        await("the list is that of three", TIMEOUT, () -> members().size() == 3);
+        await("three members are listed", TIMEOUT, () -> members().size() == 3);
         assertThat(EVENTS).contains(new ClusterEvent.Removed("etcd4"));
     }
 

@@ -72,7 +72,7 @@ class ServiceManagerIT {
             Process member = builder.start();
             try {
                 List<String> printed = new ArrayList<>();
-                ClusterFixture.await("its word", ClusterFixture.TIMEOUT, () -> {
+                ClusterFixture.await("the notification", ClusterFixture.TIMEOUT, () -> {
                     printed.add(next(socket));
                     return !printed.getLast().isEmpty() || !member.isAlive();
                 });

@@ -146,7 +146,7 @@ class UpIT {
     @CsvSource({"INT, 130", "TERM, 143"})
     void signalDuringStartupStopsMembersAndSetsExitStatus(String signal, int status) throws Exception {
         assumeThat(isIgnored(signal))
-                .as("who runs the tests has " + signal + " ignored")
+                .as("the user running the tests has " + signal + " ignored")
                 .isFalse();
         awaitLine(": started, PID");
 
@@ -261,7 +261,7 @@ class UpIT {
 
     private static void awaitGone(List<ProcessHandle> members) throws Exception {
         ClusterFixture.await(
-                "members end with their owner",
+                "members exit with their owner",
                 ORPHANS_END,
                 () -> members.stream().noneMatch(ProcessHandle::isAlive));
     }

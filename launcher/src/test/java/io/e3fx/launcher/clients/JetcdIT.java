@@ -225,7 +225,7 @@ class JetcdIT {
                 .keepAlive(
                         lease, Observers.observer((LeaseKeepAliveResponse response) -> renewals.add(response.getTTL())))) {
             // jetcd renews the lease three times per TTL.
-            await("it is renewed", TIMEOUT, () -> renewals.size() > 4);
+            await("the lease is renewed", TIMEOUT, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);
             assertThat(end).isNotDone();
         }
@@ -270,18 +270,18 @@ class JetcdIT {
             Election election = client.getElectionClient();
             LeaderKey leader = done(election.campaign(name, grant(client, 60), bytes("first")))
                     .getLeader();
-            await("it is observed", TIMEOUT, () -> observed.contains("first"));
+            await("the leader's value is observed", TIMEOUT, () -> observed.contains("first"));
             CompletableFuture<CampaignResponse> next =
                     second.getElectionClient().campaign(name, grant(second, 60), bytes("second"));
             awaitLine(name, 2);
             done(election.proclaim(leader, bytes("still first")));
-            await("it is observed", TIMEOUT, () -> observed.contains("still first"));
+            await("the leader's value is observed", TIMEOUT, () -> observed.contains("still first"));
             assertThat(next).isNotDone();
 
             done(election.resign(leader));
             done(next);
             assertThat(done(election.leader(name)).getKv().getValue()).isEqualTo(bytes("second"));
-            await("it is observed", TIMEOUT, () -> observed.contains("second"));
+            await("the leader's value is observed", TIMEOUT, () -> observed.contains("second"));
             assertThat(observed).containsExactly("first", "still first", "second");
         }
     }

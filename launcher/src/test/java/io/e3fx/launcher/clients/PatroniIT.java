@@ -191,7 +191,7 @@ class PatroniIT {
         write(deployment.two());
         awaitAllRowsOn(deployment.one());
         awaitAllRowsOn(deployment.two());
-        assertThat(leads(deployment.two(), 2)).as("pg2 leads on").isTrue();
+        assertThat(leads(deployment.two(), 2)).as("pg2 is still the leader").isTrue();
     }
 
     private PatroniNode node(

@@ -52,7 +52,7 @@ class PythonEtcdIT {
                 try (Run onReal = Run.of(script, real.endpoints(), temporary.resolve("real.txt"));
                         Run onOurs = Run.of(script, ours.layout().endpoints(), temporary.resolve("ours.txt"))) {
                     List<String> expected = onReal.lines();
-                    assertThat(expected).as("played to its end on etcd").endsWith("== end");
+                    assertThat(expected).as("replayed completely on etcd").endsWith("== end");
                     assertThat(onOurs.lines()).isEqualTo(expected);
                 }
             }

@@ -145,7 +145,7 @@ class ClusterOpeningTest {
                 assertThat(cluster.layout()).isEqualTo(layout);
             }
             try (LocalCluster cluster = LocalCluster.takeOver(folder, Set.of("etcd2"), runtime)) {
-                assertThat(cluster.layout()).as("it cannot start").isEqualTo(layout);
+                assertThat(cluster.layout()).as("the start fails").isEqualTo(layout);
             }
         }
     }

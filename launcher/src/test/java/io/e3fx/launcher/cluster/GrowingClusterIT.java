@@ -88,7 +88,7 @@ class GrowingClusterIT {
     private static void awaitMore(MemberLoad load, int writes) throws Exception {
         int before = load.acknowledged.size();
         ClusterFixture.await(
-                "writes go on", ClusterFixture.TIMEOUT, () -> load.acknowledged.size() >= before + writes);
+                "writes continue", ClusterFixture.TIMEOUT, () -> load.acknowledged.size() >= before + writes);
     }
 
     private static void assertNothingMissed(MemberLoad load) throws Exception {

@@ -65,7 +65,7 @@ class KilledMembersIT {
                         .redirectOutput(folder.resolve(victim + "-by-hand.log").toFile())
                         .start());
             }
-            ClusterFixture.await("writes go on", TIMEOUT, () -> acknowledged.size() > before + 200);
+            ClusterFixture.await("writes continue", TIMEOUT, () -> acknowledged.size() > before + 200);
             enough.set(true);
             for (Thread writer : writers) {
                 writer.join();

@@ -101,7 +101,7 @@ class LocalClusterIT {
         long pid = pid("etcd2");
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         ClusterFixture.await(
-                "its death is told",
+                "the member's exit is reported",
                 TIMEOUT,
                 () -> !events(ClusterEvent.Died.class).isEmpty());
         assertThat(events(ClusterEvent.Died.class).getFirst().exitCode()).isEqualTo(KILLED);

@@ -97,7 +97,7 @@ class MemberChangesIT {
             cluster.awaitReady(TIMEOUT);
         }
         ClusterFixture.await(
-                "it is told",
+                "the event is reported",
                 TIMEOUT,
                 () -> events.stream()
                         .anyMatch(event -> event instanceof ClusterEvent.ChangeUnfinished(var who, var problem)

@@ -93,7 +93,7 @@ final class RecordingPlayerTest {
                     headers.stream().map(change).filter(h -> !h.isEmpty()).toList(),
                     parts.stream().map(change).toList(),
                     ends);
-            assertThat(changed).as("the text that is replaced is there").isNotEqualTo(this);
+            assertThat(changed).as("the text to replace exists").isNotEqualTo(this);
             return changed;
         }
     }

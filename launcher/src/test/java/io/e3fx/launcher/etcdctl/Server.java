@@ -207,7 +207,7 @@ final class Server implements AutoCloseable {
 
     /** Waits until a member can be added, which requires that all members have been connected for 5 s. */
     void awaitChangesAccepted() throws Exception {
-        ClusterFixture.await("changes of members are taken", ClusterFixture.TIMEOUT, this::isChangeAccepted);
+        ClusterFixture.await("membership changes are accepted", ClusterFixture.TIMEOUT, this::isChangeAccepted);
     }
 
     private boolean isChangeAccepted() throws InterruptedException {

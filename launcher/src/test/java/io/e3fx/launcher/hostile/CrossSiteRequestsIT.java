@@ -312,7 +312,7 @@ class CrossSiteRequestsIT {
         URI base = member.clientUrls().getFirst();
         byte[] received = RawConnection.exchange(base, List.of(request.getBytes(ISO_8859_1)), Ending.HALF_CLOSED);
         StrictResponses.All all = StrictResponses.read(received, List.of(sent.method()), false);
-        assertThat(all.isTruncated()).as("%s is broken off", sent).isFalse();
+        assertThat(all.isTruncated()).as("%s is aborted", sent).isFalse();
         assertThat(all.responses()).hasSize(1);
         return all.responses().getFirst();
     }

@@ -249,7 +249,7 @@ class GroupCommitTest {
         var _ = leader.next();
         leader.failure = new NotCommittedException("there is no leader");
         var soon = commits.propose(set("soon"));
-        RaftCluster.await("half of the time is over", () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
+        RaftCluster.await("half of the time has elapsed", () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
         var late = commits.propose(set("late"));
         assertFailed(lost, CommitUnknownException.class);
         assertFailed(soon, NotCommittedException.class);

@@ -101,7 +101,7 @@ final class InjectedFaultsTest {
 
         cluster.set(leader, "/a", "x");
         RaftCluster.await(
-                "what the leader sends arrives",
+                "the leader's entries arrive",
                 () -> cluster.member(follower)
                         .applied()
                         .state()

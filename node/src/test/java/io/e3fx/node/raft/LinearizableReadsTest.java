@@ -90,7 +90,7 @@ final class LinearizableReadsTest {
     private void partitionAndHeal(MemberId old) {
         Fault fault = new Fault(Optional.empty(), EnumSet.allOf(Direction.class), new Effect.Drop());
         assertThat(cluster.faults.get(old).begin(fault, Duration.ofMinutes(1))).isTrue();
-        RaftCluster.await("another leader than " + old, () -> othersFollowAnother(old));
+        RaftCluster.await("a leader other than " + old, () -> othersFollowAnother(old));
         awaitWrites();
         cluster.faults.get(old).heal();
         awaitReads(old);
@@ -98,7 +98,7 @@ final class LinearizableReadsTest {
 
     private void stopAndStart(MemberId old) throws Exception {
         cluster.stop(old);
-        RaftCluster.await("another leader than " + old, () -> othersFollowAnother(old));
+        RaftCluster.await("a leader other than " + old, () -> othersFollowAnother(old));
         awaitWrites();
         cluster.start(old);
         awaitReads(old);

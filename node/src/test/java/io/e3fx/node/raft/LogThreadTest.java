@@ -22,7 +22,7 @@ class LogThreadTest {
                 Thread.currentThread().interrupt();
             }
         });
-        RaftCluster.await("it waits", () -> waiting.getState() == Thread.State.TIMED_WAITING);
+        RaftCluster.await("the thread blocks", () -> waiting.getState() == Thread.State.TIMED_WAITING);
         log.interruptIfIdle();
         waiting.join();
     }

@@ -30,7 +30,7 @@ class MeasurementsTest {
             cluster.set(leader, "/a", "1");
             for (MemberId follower : followers) {
                 RaftCluster.await(
-                        "answers of " + follower,
+                        "responses of " + follower,
                         () -> measured.responded(follower) > 0 && measured.heartbeats(follower) > 0);
             }
             assertThat(measured.responded(leader)).isZero();

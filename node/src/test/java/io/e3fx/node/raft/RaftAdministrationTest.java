@@ -198,7 +198,7 @@ class RaftAdministrationTest {
     }
 
     private static void awaitCaughtUp(RaftCluster cluster) {
-        RaftCluster.await("all followers have all", () -> {
+        RaftCluster.await("all followers have caught up", () -> {
             RaftDetails details =
                     cluster.member(cluster.leader()).administration().details();
             return details.followers().size() == cluster.alive().size() - 1

@@ -84,7 +84,7 @@ class RaftBootstrapTest {
             // Simulate a first start on which no peer was reachable.
             cluster.data.put(forgetful, new DataId(4711));
             cluster.start(forgetful);
-            RaftCluster.await("it ends", () -> !cluster.failures.isEmpty());
+            RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());
             assertThat(cluster.failures.getFirst())
                     .startsWith("member " + forgetful + " has already been bootstrapped");
             assertThat(cluster.member(forgetful).leadership().raftTerm()).isZero();

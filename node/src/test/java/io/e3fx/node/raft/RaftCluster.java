@@ -354,7 +354,7 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     public MemberId leader() {
-        await("a leader that all know", () -> {
+        await("all members know the leader", () -> {
             List<Leadership> seen =
                     running.values().stream().map(RaftConsensus::leadership).toList();
             return seen.stream().map(Leadership::leader).distinct().count() == 1

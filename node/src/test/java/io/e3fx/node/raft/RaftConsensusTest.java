@@ -201,7 +201,7 @@ class RaftConsensusTest {
         for (MemberId member : cluster.ids()) {
             // On a busy machine, a read occasionally falls back to the log.
             RaftCluster.await(
-                    "a read that the leader's index was enough for", () -> readsWithoutEntry(cluster, member));
+                    "a read that needs only the leader's index", () -> readsWithoutEntry(cluster, member));
         }
     }
 
@@ -271,7 +271,7 @@ class RaftConsensusTest {
             cluster.stop(id);
             cluster.start(id);
             RaftCluster.await(
-                    "the state is back",
+                    "the state is restored",
                     () -> cluster.member(id).applied().state().equals(before.state()));
             assertThat(cluster.failures).isEmpty();
         }

@@ -149,7 +149,7 @@ class RaftFaultTest {
             CompletableFuture<Committed<KeyOutcome>> alone =
                     cluster.member(leader).propose(set("/alone"));
             RaftCluster.await(
-                    "it steps down", () -> cluster.member(leader).leadership().role() == Leadership.Role.FOLLOWER);
+                    "the leader steps down", () -> cluster.member(leader).leadership().role() == Leadership.Role.FOLLOWER);
             long backAt = System.nanoTime();
             cluster.start(others.getFirst());
             cluster.set(leader, "/after", "x");
@@ -222,7 +222,7 @@ class RaftFaultTest {
     }
 
     private static void sendUntilTaken(PeerLinks links, MemberId leader, byte[] batch) {
-        RaftCluster.await("the leader takes it", () -> {
+        RaftCluster.await("the leader accepts the proposal", () -> {
             CompletableFuture<Void> response = links.propose(leader, batch);
             return response.handle((done, failure) -> failure == null).join();
         });

@@ -92,8 +92,8 @@ class RaftLearnerTest {
             cluster.awaitSameState();
 
             cluster.remove(voter, learner);
-            RaftCluster.await("it exits", () -> cluster.removed.contains(learner));
-            RaftCluster.await("it gets no log", () -> !isListener(cluster, voter, learner));
+            RaftCluster.await("the learner exits", () -> cluster.removed.contains(learner));
+            RaftCluster.await("replication to the learner stops", () -> !isListener(cluster, voter, learner));
             assertThat(cluster.failures).isEmpty();
         }
     }
@@ -154,7 +154,7 @@ class RaftLearnerTest {
 
     private static void join(RaftCluster cluster, MemberId learner, MemberId through) throws Exception {
         cluster.join(learner, through);
-        RaftCluster.await("it is a listener", () -> isListener(cluster, learner, learner));
+        RaftCluster.await("the learner is a Raft listener", () -> isListener(cluster, learner, learner));
         cluster.set(through, "/joined", "1");
         cluster.awaitSameState();
     }
@@ -167,7 +167,7 @@ class RaftLearnerTest {
     /** Retries while the learner is not in sync, as clients do. */
     private static void promote(RaftCluster cluster, MemberId through, MemberId learner) {
         RaftCluster.await(
-                "it is promoted",
+                "the learner is promoted",
                 () -> cluster.member(through)
                         .memberChanges()
                         .request(promotion(learner))

@@ -71,7 +71,7 @@ class RaftLeaseTest {
             assertThat(renew(follower)).contains(ttl);
         }
 
-        RaftCluster.await("the end of the lease", () -> keys(follower) == 0);
+        RaftCluster.await("the lease is gone", () -> keys(follower) == 0);
         assertThat(Duration.ofNanos(System.nanoTime() - lastRenewal)).isGreaterThanOrEqualTo(ttl);
         assertThat(renew(follower)).isEmpty();
         assertThat(left(follower)).isEmpty();

@@ -93,7 +93,7 @@ class RaftMembershipTest {
             MemberId leader = cluster.leader();
             cluster.remove(leader, removed);
             assertThat(cluster.voters(leader)).doesNotContain(removed).hasSize(2);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));
             cluster.stop(removed);
             cluster.set(leader, "/a", "1");
             assertThat(cluster.removed).containsExactly(removed);
@@ -106,7 +106,7 @@ class RaftMembershipTest {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId removed = cluster.leader();
             cluster.remove(removed, removed);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));
             cluster.stop(removed);
             MemberId next = cluster.leader();
             assertThat(next).isNotEqualTo(removed);
@@ -127,7 +127,7 @@ class RaftMembershipTest {
                         .findFirst()
                         .orElseThrow();
                 cluster.remove(other, removed);
-                RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
+                RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));
                 cluster.stop(removed);
                 cluster.set(other, "/a", "1");
                 assertThat(cluster.voters(other)).containsExactly(other);
@@ -144,7 +144,7 @@ class RaftMembershipTest {
             MemberId staying = removesLeader ? cluster.follower() : cluster.leader();
             var _ = cluster.member(removed).propose(new Command.RemoveMember(removed, RaftCluster.NOW));
             RaftCluster.await(
-                    "it is known",
+                    "the membership change is applied",
                     () -> cluster.member(staying)
                             .applied()
                             .state()
@@ -155,7 +155,7 @@ class RaftMembershipTest {
             cluster.stop(staying);
             cluster.start(staying);
             cluster.start(removed);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));
             cluster.stop(removed);
             cluster.set(staying, "/a", "1");
             assertThat(cluster.voters(staying)).containsExactly(staying);
@@ -174,7 +174,7 @@ class RaftMembershipTest {
             if (leads) {
                 // Ratis rejects a transfer until the new configuration is committed.
                 RaftCluster.await(
-                        "it leads",
+                        "the new member is the leader",
                         () -> cluster.member(joined)
                                 .administration()
                                 .makeLeader(joined)
@@ -183,7 +183,7 @@ class RaftMembershipTest {
             }
             var _ = cluster.member(joined).propose(new Command.RemoveMember(joined, RaftCluster.NOW));
             RaftCluster.await(
-                    "it knows",
+                    "the new member has applied the change",
                     () -> cluster.member(joined)
                             .applied()
                             .state()
@@ -195,7 +195,7 @@ class RaftMembershipTest {
 
             cluster.start(joined);
             cluster.start(initialMember);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(joined));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(joined));
             cluster.stop(joined);
             cluster.set(initialMember, "/a", "1");
             assertThat(cluster.voters(initialMember)).containsExactly(initialMember);
@@ -244,7 +244,7 @@ class RaftMembershipTest {
             cluster.stop(removed);
             cluster.remove(cluster.leader(), removed);
             cluster.start(removed);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));
             cluster.stop(removed);
             cluster.set(cluster.leader(), "/a", "1");
             assertThat(cluster.failures).isEmpty();
@@ -297,7 +297,7 @@ class RaftMembershipTest {
             MemberId moving = cluster.follower();
             MemberUrl url = RaftCluster.freeUrl();
             var _ = cluster.member(staying).propose(new Command.MoveMember(moving, List.of(url), RaftCluster.NOW));
-            RaftCluster.await("it is known", () -> knows(cluster, staying, url));
+            RaftCluster.await("the membership change is applied", () -> knows(cluster, staying, url));
             cluster.stop(staying);
             Path kept = folder.resolve(staying.text()).resolve("peers");
             assertThat(ClusterInfoCodec.decode(Files.readAllBytes(kept))
@@ -313,7 +313,7 @@ class RaftMembershipTest {
             for (MemberId id : cluster.ids()) {
                 MemberUrl url = RaftCluster.freeUrl();
                 cluster.move(cluster.leader(), id, url);
-                RaftCluster.await("all know", () -> cluster.alive().stream().allMatch(one -> knows(cluster, one, url)));
+                RaftCluster.await("all members know the new member", () -> cluster.alive().stream().allMatch(one -> knows(cluster, one, url)));
                 cluster.stop(id);
                 cluster.start(id);
                 cluster.set(id, "/" + id, "1");
@@ -341,7 +341,7 @@ class RaftMembershipTest {
             cluster.data.put(forgetful, new DataId(4711));
             cluster.start(forgetful);
             cluster.start(others.getFirst());
-            RaftCluster.await("it ends", () -> !cluster.failures.isEmpty());
+            RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());
             assertThat(cluster.failures.getFirst())
                     .startsWith("member " + forgetful + " has already been bootstrapped");
             assertThat(cluster.member(others.getFirst()).leadership().leader()).isEmpty();
@@ -396,11 +396,11 @@ class RaftMembershipTest {
             List<MemberId> rest = new ArrayList<>(cluster.ids());
             rest.remove(removed);
             RaftCluster.await(
-                    "its vote is gone, or it waits for the others to take it",
+                    "the voter is removed, or its removal is pending",
                     () -> !cluster.alive().isEmpty());
             cluster.start(leader);
             cluster.awaitVoters(rest.toArray(MemberId[]::new));
-            RaftCluster.await("it ends", () -> cluster.removed.contains(removed));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(removed));
             cluster.stop(removed);
             cluster.set(leader, "/b", "2");
             assertThat(cluster.failures).isEmpty();
@@ -417,7 +417,7 @@ class RaftMembershipTest {
             cluster.join(third, initialMember);
             cluster.awaitVoters(initialMember, second, third);
             cluster.remove(second, initialMember);
-            RaftCluster.await("it ends", () -> cluster.removed.contains(initialMember));
+            RaftCluster.await("the member exits", () -> cluster.removed.contains(initialMember));
             cluster.stop(initialMember);
             for (int i = 0; i < 200; i++) {
                 cluster.set(third, "/k" + i, "v".repeat(3000));
@@ -450,7 +450,7 @@ class RaftMembershipTest {
         Command<?> publication = new Command.Publish(
                 id, "m", List.of(new MemberUrl("http://c:1")), new DataId(id.value()), 1 << 30, RaftCluster.NOW);
         RaftCluster.await(
-                "it is on record",
+                "the member is registered",
                 () -> cluster.member(id)
                         .propose(publication)
                         .handle((_, failure) -> failure == null)

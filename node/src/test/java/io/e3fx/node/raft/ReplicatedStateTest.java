@@ -58,7 +58,7 @@ class ReplicatedStateTest {
                 state.notifyLogFailed(new ClosedByInterruptException(), null);
             }
         });
-        RaftCluster.await("it waits", () -> log.getState() == Thread.State.TIMED_WAITING);
+        RaftCluster.await("the thread blocks", () -> log.getState() == Thread.State.TIMED_WAITING);
 
         state.close();
         log.join();

@@ -92,7 +92,7 @@ class AuthUsersTest {
         assertThat(run.apply(update("a", List.of(), List.of("n"))))
                 .isEqualTo(conflict("auth: Revoking ungranted role n for user a"));
         assertThat(run.apply(update("a", List.of("n"), List.of("n"))))
-                .as("given and taken at once")
+                .as("granted and revoked in one request")
                 .isEqualTo(invalid(NOT_UPDATED));
     }
 
@@ -117,7 +117,7 @@ class AuthUsersTest {
                 .isEqualTo(new AuthOutcome.UserCreated(new V2User("root", OLD, TextList.of("root"))));
 
         assertThat(run.apply(update("root", List.of("q"), List.of("root"))))
-                .as("the answer shows what was stored")
+                .as("the response shows the stored value")
                 .isEqualTo(updated("root", OLD, "q"));
         assertThat(run.auth().user("root").orElseThrow().roles()).isEqualTo(TextList.of("q", "root"));
         assertThat(run.apply(update("root", List.of("root"), List.of())))

@@ -84,7 +84,7 @@ class V2PermissionsTest {
 
         assertThat(auth.allows(user, reading("/r"))).isTrue();
         assertThat(auth.allows(user, reading("/s"))).isTrue();
-        assertThat(auth.allows(user, reading("/t"))).as("guests may, users not").isFalse();
+        assertThat(auth.allows(user, reading("/t"))).as("allowed for guests, denied for users").isFalse();
     }
 
     @Test

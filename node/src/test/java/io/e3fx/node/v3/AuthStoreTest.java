@@ -119,7 +119,7 @@ class AuthStoreTest {
         assertThat(run.auth()
                         .apply(new AddRole("r"), new Caller.User("root", 1))
                         .rejection())
-                .as("two changes may be under way")
+                .as("two changes may be in flight")
                 .isEmpty();
     }
 
@@ -142,7 +142,7 @@ class AuthStoreTest {
         AuthStore before = run.auth();
 
         run.done(new Login("u", hash(0), "t"));
-        assertThat(run.auth()).as("tokens are no part of it").isSameAs(before);
+        assertThat(run.auth()).as("tokens are not part of the state").isSameAs(before);
 
         run.done(new ChangePassword("u", hash(1)), new ChangePassword("certified", hash(1)));
         assertThat(run.rejected(new Login("u", hash(0), "t"))).isEqualTo(V3Rejection.AUTH_FAILED);

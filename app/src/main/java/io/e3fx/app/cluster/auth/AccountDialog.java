@@ -94,8 +94,8 @@ final class AccountDialog extends RequestDialog {
                 add("accounts.name.role", name);
                 content().getChildren().add(permission);
             }
-            case ALLOW -> content().getChildren().add(permission);
-            case DISABLE, REMOVE_USER, FORBID, REMOVE_ROLE -> {}
+            case GRANT -> content().getChildren().add(permission);
+            case DISABLE, REMOVE_USER, REVOKE, REMOVE_ROLE -> {}
         }
     }
 
@@ -142,9 +142,9 @@ final class AccountDialog extends RequestDialog {
                         .toList();
                 yield page.text("accounts.REMOVE_ROLE.sentence", users.size(), String.join(", ", users));
             }
-            case FORBID ->
+            case REVOKE ->
                 page.text(
-                        "accounts.FORBID.sentence",
+                        "accounts.REVOKE.sentence",
                         about,
                         selection.line()
                                 .flatMap(AccountSelection.Line::permission)
@@ -160,7 +160,7 @@ final class AccountDialog extends RequestDialog {
                         .map(problem -> problem.needsLogin() ? "problem.login" : "stale.denied.why")
                         .orElse("accounts.SIGN_IN.sentence"));
             case DISABLE, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
-            case ADD_USER, SET_ROLES, ADD_ROLE, ALLOW -> "";
+            case ADD_USER, SET_ROLES, ADD_ROLE, GRANT -> "";
         };
     }
 
@@ -179,8 +179,8 @@ final class AccountDialog extends RequestDialog {
             case ENABLE, SET_PASSWORD -> password;
             case SIGN_IN -> name.getText().isEmpty() ? name : password;
             case ADD_USER, ADD_ROLE -> name;
-            case ALLOW -> permission.firstField();
-            case SET_ROLES, DISABLE, REMOVE_USER, FORBID, REMOVE_ROLE -> action();
+            case GRANT -> permission.firstField();
+            case SET_ROLES, DISABLE, REMOVE_USER, REVOKE, REMOVE_ROLE -> action();
         };
     }
 

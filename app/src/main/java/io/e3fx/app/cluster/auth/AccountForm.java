@@ -46,8 +46,8 @@ record AccountForm(String name, String password, String confirmation, Set<String
             case SIGN_IN -> validateName().or(this::noPassword);
             case ADD_USER -> validateName().or(() -> taken(now.user(name))).or(this::validatePassword);
             case ADD_ROLE -> validateName().or(() -> taken(now.role(name))).or(this::validateKeys);
-            case ALLOW -> validateKeys();
-            case DISABLE, SET_ROLES, REMOVE_USER, FORBID, REMOVE_ROLE -> Optional.empty();
+            case GRANT -> validateKeys();
+            case DISABLE, SET_ROLES, REMOVE_USER, REVOKE, REMOVE_ROLE -> Optional.empty();
         };
     }
 
@@ -95,8 +95,8 @@ record AccountForm(String name, String password, String confirmation, Set<String
             case SET_ROLES -> granting(selection.user().orElseThrow());
             case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
             case ADD_ROLE -> List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
-            case ALLOW -> List.of(new AccountChange.GrantPermission(role, permission));
-            case FORBID ->
+            case GRANT -> List.of(new AccountChange.GrantPermission(role, permission));
+            case REVOKE ->
                 List.of(new AccountChange.RevokePermission(
                         role,
                         selection.line().flatMap(AccountSelection.Line::permission).orElseThrow()));

@@ -40,12 +40,12 @@ record AccountSelection(
         SET_ROLES,
         REMOVE_USER,
         ADD_ROLE,
-        ALLOW,
-        FORBID,
+        GRANT,
+        REVOKE,
         REMOVE_ROLE;
 
         boolean isRemoval() {
-            return this == REMOVE_USER || this == FORBID || this == REMOVE_ROLE;
+            return this == REMOVE_USER || this == REVOKE || this == REMOVE_ROLE;
         }
 
         /** The name of the user or role that this action applies to. */
@@ -66,13 +66,13 @@ record AccountSelection(
         /** The action requires the root role. */
         NOT_ROOT,
         /** The action needs a selected user, role or permission. */
-        NOTHING_CHOSEN,
+        NO_SELECTION,
         /** The root user cannot be changed while authentication is enabled. */
         ROOT_USER,
         /** The root role always has all permissions. */
         ROOT_ROLE,
         /** The signed-in user would be locked out. */
-        ONESELF
+        CURRENT_USER
     }
 
     /** Returns why the action is unavailable, or empty if it is available. */
@@ -93,13 +93,13 @@ record AccountSelection(
             case ENABLE, DISABLE, SIGN_IN, ADD_USER, ADD_ROLE -> Optional.empty();
             case SET_PASSWORD -> missing(user);
             case SET_ROLES, REMOVE_USER -> missing(user).or(this::userObstacle);
-            case ALLOW, REMOVE_ROLE -> missing(line).or(this::roleObstacle);
-            case FORBID -> missing(line.flatMap(Line::permission)).or(this::roleObstacle);
+            case GRANT, REMOVE_ROLE -> missing(line).or(this::roleObstacle);
+            case REVOKE -> missing(line.flatMap(Line::permission)).or(this::roleObstacle);
         };
     }
 
     private static Optional<DisabledReason> missing(Optional<?> selection) {
-        return selection.isPresent() ? Optional.empty() : Optional.of(DisabledReason.NOTHING_CHOSEN);
+        return selection.isPresent() ? Optional.empty() : Optional.of(DisabledReason.NO_SELECTION);
     }
 
     private Optional<DisabledReason> userObstacle() {
@@ -109,7 +109,7 @@ record AccountSelection(
         if (user.filter(one -> one.name().equals(Role.ROOT)).isPresent()) {
             return Optional.of(DisabledReason.ROOT_USER);
         }
-        return user.map(User::name).equals(currentUser) ? Optional.of(DisabledReason.ONESELF) : Optional.empty();
+        return user.map(User::name).equals(currentUser) ? Optional.of(DisabledReason.CURRENT_USER) : Optional.empty();
     }
 
     private Optional<DisabledReason> roleObstacle() {

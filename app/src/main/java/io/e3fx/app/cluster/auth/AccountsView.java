@@ -72,7 +72,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
                 "accounts.users", users, Action.ADD_USER, Action.SET_PASSWORD, Action.SET_ROLES, Action.REMOVE_USER);
         left.setBottom(grants());
         SplitPane split = new SplitPane(
-                left, half("accounts.roles", roles, Action.ADD_ROLE, Action.ALLOW, Action.FORBID, Action.REMOVE_ROLE));
+                left, half("accounts.roles", roles, Action.ADD_ROLE, Action.GRANT, Action.REVOKE, Action.REMOVE_ROLE));
         split.setDividerPositions(0.45);
         setTop(new PageHeader(
                 texts.get("page.access"),
@@ -143,10 +143,10 @@ final class AccountsView extends BorderPane implements AutoCloseable {
             case ENABLE -> Icon.START;
             case DISABLE -> Icon.STOP;
             case SIGN_IN -> Icon.CONNECT;
-            case ADD_USER, ADD_ROLE, ALLOW -> Icon.ADD;
+            case ADD_USER, ADD_ROLE, GRANT -> Icon.ADD;
             case SET_PASSWORD -> Icon.KEY;
             case SET_ROLES -> Icon.EDIT;
-            case FORBID -> Icon.REVERT;
+            case REVOKE -> Icon.REVERT;
             case REMOVE_USER, REMOVE_ROLE -> Icon.DELETE;
         };
     }
@@ -235,7 +235,7 @@ final class AccountsView extends BorderPane implements AutoCloseable {
         Stream.of(Action.values())
                 .flatMap(action -> now.disabledReason(action).stream())
                 .distinct()
-                .filter(one -> one != DisabledReason.UNREAD && one != DisabledReason.NOTHING_CHOSEN)
+                .filter(one -> one != DisabledReason.UNREAD && one != DisabledReason.NO_SELECTION)
                 .map(one -> texts.get("accounts.obstacle." + one))
                 .forEach(messages::add);
         note.setText(texts.join(messages.stream()));

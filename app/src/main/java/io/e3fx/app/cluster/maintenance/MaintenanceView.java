@@ -100,7 +100,7 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         return switch (action) {
             case RECLAIM -> Icon.REFRESH;
             case COMPACT -> Icon.MINIFY;
-            case DEFRAGMENT -> Icon.LAY_OUT;
+            case DEFRAGMENT -> Icon.PRETTY_PRINT;
             case SNAPSHOT -> Icon.SAVE;
             case MOVE_LEADER -> Icon.LEADER;
             case DISARM -> Icon.WARNING;

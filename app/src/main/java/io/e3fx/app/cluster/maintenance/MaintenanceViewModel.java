@@ -204,7 +204,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 switch (member.observedState()) {
                     case LEADER -> "role.leader";
                     case FOLLOWER -> member.isLearner() ? "role.learner" : "role.follower";
-                    case UNTOLD -> member.isLearner() ? "role.learner" : "role.untold";
+                    case ROLE_UNKNOWN -> member.isLearner() ? "role.learner" : "role.unknown";
                     case LEADERLESS -> "role.leaderless";
                     case ISOLATED -> "role.isolated";
                     case DOWN -> "role.down";

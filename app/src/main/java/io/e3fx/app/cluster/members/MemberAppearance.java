@@ -35,7 +35,7 @@ record MemberAppearance(Icon icon, String word, String styleClass) {
         return switch (card.member().observedState()) {
             case LEADER -> new MemberAppearance(Icon.LEADER, texts.get("role.leader"), "leader");
             case FOLLOWER -> new MemberAppearance(Icon.FOLLOWER, texts.get("role.follower"), "follower");
-            case UNTOLD -> new MemberAppearance(Icon.FOLLOWER, texts.get("role.untold"), "follower");
+            case ROLE_UNKNOWN -> new MemberAppearance(Icon.FOLLOWER, texts.get("role.unknown"), "follower");
             case LEADERLESS -> new MemberAppearance(Icon.STALE, texts.get("role.leaderless"), "leaderless");
             case ISOLATED -> new MemberAppearance(Icon.STALE, texts.get("role.isolated"), "leaderless");
             case UNSTARTED -> new MemberAppearance(Icon.STARTING, texts.get("role.unstarted"), "starting");

@@ -67,7 +67,7 @@ final class MemberCommandRunner {
         int next = size() + 1;
         confirm(
                 window,
-                prompt("addMember", Icon.ADD, ConfirmDialog.Tone.CALM, next, majority(next)),
+                prompt("addMember", Icon.ADD, ConfirmDialog.Tone.NEUTRAL, next, majority(next)),
                 new ClusterCommand.Add(Optional.empty()));
     }
 

@@ -132,7 +132,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
             return texts.get("members.leaderUnknown");
         }
         boolean isRoleUnknown =
-                cluster.members().stream().anyMatch(member -> member.observedState() == ObservedMember.ObservedState.UNTOLD);
+                cluster.members().stream().anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
         return texts.get(isRoleUnknown ? "members.leaderUntold" : "members.noLeader");
     }
 

@@ -23,7 +23,7 @@ enum Role {
         return switch (card.member().observedState()) {
             case LEADER -> LEADER;
             case FOLLOWER -> card.member().isLearner() ? LEARNER : FOLLOWER;
-            case UNTOLD -> UP;
+            case ROLE_UNKNOWN -> UP;
             case LEADERLESS -> NO_LEADER;
             case ISOLATED -> ISOLATED;
             case UNSTARTED -> UNSTARTED;

@@ -45,9 +45,9 @@ public sealed interface EditState {
     enum ViewNote {
         NONE,
         /** The server already had the draft's value, so nothing was written. */
-        ALREADY_SO,
+        UP_TO_DATE,
         /** The save got no response, but a later read showed that it was applied. */
-        SAVED_AFTER_ALL,
+        SAVE_CONFIRMED,
         /** Editing is blocked because the draft limit has been reached. */
         TOO_MANY_DRAFTS,
         /** Editing is blocked because another page of the cluster has a draft of the key. */

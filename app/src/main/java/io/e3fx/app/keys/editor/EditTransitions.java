@@ -79,7 +79,7 @@ final class EditTransitions {
     /** Classifies a rejected save: the same value was already written, only the TTL changed, or there is a conflict. */
     private static EditState compared(Comparing comparing, KeyNode node) {
         if (isValue(node, comparing.draft())) {
-            return new Viewing(node, ViewNote.ALREADY_SO);
+            return new Viewing(node, ViewNote.UP_TO_DATE);
         }
         return withTheirs(comparing.base(), comparing.draft(), node, new Note.Conflict());
     }
@@ -96,7 +96,7 @@ final class EditTransitions {
     private static EditState resolved(Resolving resolving, KeyNode node) {
         boolean isMine = node.modRevision() > resolving.base().modRevision() && isValue(node, resolving.draft());
         if (isMine) {
-            return new Viewing(node, ViewNote.SAVED_AFTER_ALL);
+            return new Viewing(node, ViewNote.SAVE_CONFIRMED);
         }
         return withTheirs(resolving.base(), resolving.draft(), node, new Note.Unknown(resolving.details()));
     }
@@ -170,7 +170,7 @@ final class EditTransitions {
         if (state instanceof Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && editing.isAlreadyThere()) {
-            return new Viewing(now, ViewNote.ALREADY_SO);
+            return new Viewing(now, ViewNote.UP_TO_DATE);
         }
         return state instanceof Editing editing && editing.isChanged() && !(editing.theirs() instanceof Theirs.Removed)
                 ? warned(editing).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))

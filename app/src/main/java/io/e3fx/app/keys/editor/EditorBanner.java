@@ -88,16 +88,16 @@ final class EditorBanner {
         String index = Texts.number(viewing.node().modRevision());
         switch (viewing.noteText()) {
             case NONE -> banner.hide();
-            case ALREADY_SO ->
+            case UP_TO_DATE ->
                 banner.display(
                         Banner.Tone.INFO,
-                        texts.get("banner.alreadySo.title"),
-                        texts.get("banner.alreadySo.sentence", index));
-            case SAVED_AFTER_ALL ->
+                        texts.get("banner.upToDate.title"),
+                        texts.get("banner.upToDate.sentence", index));
+            case SAVE_CONFIRMED ->
                 banner.display(
                         Banner.Tone.INFO,
-                        texts.get("banner.savedAfterAll.title"),
-                        texts.get("banner.savedAfterAll.sentence", index));
+                        texts.get("banner.saveConfirmed.title"),
+                        texts.get("banner.saveConfirmed.sentence", index));
             case TOO_MANY_DRAFTS ->
                 banner.display(
                         Banner.Tone.WARNING,
@@ -122,9 +122,9 @@ final class EditorBanner {
             when editing.isAlreadyThere() ->
                 banner.display(
                         Banner.Tone.INFO,
-                        texts.get("banner.alreadySo.title"),
+                        texts.get("banner.upToDate.title"),
                         texts.get(
-                                "banner.alreadySo.typed",
+                                "banner.upToDate.typed",
                                 Texts.number(changed.node().modRevision())),
                         small(texts.get("banner.done"), model::takeTheirs, Styles.ACCENT));
             case Theirs.Changed changed -> showChanged(editing, changed.node());

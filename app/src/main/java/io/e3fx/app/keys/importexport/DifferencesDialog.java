@@ -114,7 +114,7 @@ final class DifferencesDialog extends RequestDialog {
             return;
         }
         Optional<Callable<Differences>> reading =
-                side.reading(planner, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.THERE);
+                side.reading(planner, directory.getText(), both.isSelected() ? Scope.BOTH : Scope.SOURCE_ONLY);
         reading.ifPresentOrElse(model::compare, () -> showError(texts.get(side.name() + ".missing")));
     }
 

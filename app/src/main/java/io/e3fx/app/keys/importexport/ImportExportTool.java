@@ -43,7 +43,7 @@ public final class ImportExportTool implements Tool {
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         commands.on(EXPORT, this::export)
-                .on(IMPORT, () -> show(fileSide(), Scope.THERE, Activity.FILES))
+                .on(IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
                 .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
     }
 
@@ -64,7 +64,7 @@ public final class ImportExportTool implements Tool {
                     page.host().title(snapshot),
                     page.host().title(page.cluster()));
             List<Key> wanted = paths.isEmpty() ? List.of(snapshot.keys().top()) : paths;
-            show(new RestoreSide(snapshot.access(), wanted, message), Scope.THERE, Activity.RESTORE);
+            show(new RestoreSide(snapshot.access(), wanted, message), Scope.SOURCE_ONLY, Activity.RESTORE);
         }
     }
 

@@ -261,7 +261,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void showResult(TaskLabel label, TaskReport report, long number) {
-        String message = context.texts().get("tasks.told", texts.task(label), texts.report(report));
+        String message = context.texts().get("tasks.summary", texts.task(label), texts.report(report));
         if (report.isAllDone()) {
             done(message, number);
         } else {
@@ -356,7 +356,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     public void copyFrom(ShownCluster other, List<Key> keys) {
         List<Key> sources = withoutRoot(keys);
         if (sources.isEmpty()) {
-            host.warn(text("takeOver.none"));
+            host.warn(text("transfer.import.none"));
             return;
         }
         Key first = sources.getFirst();
@@ -380,7 +380,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (from.isSnapshot() || to.isSnapshot()) {
             return Transfer.Kind.FROM_SNAPSHOT;
         }
-        return from.hasSameKeys(to) ? Transfer.Kind.COPY : Transfer.Kind.TAKE_OVER;
+        return from.hasSameKeys(to) ? Transfer.Kind.COPY : Transfer.Kind.IMPORT;
     }
 
     /** Returns the selected keys, or the root's children if nothing below the root is selected. */

@@ -138,7 +138,7 @@ final class TransferDialog extends RequestDialog {
         int count = request.sources().size();
         if (request.targetCluster().isPresent()) {
             return texts.get(
-                    "transfer.takeOver.title", count, request.targetCluster().get());
+                    "transfer.import.title", count, request.targetCluster().get());
         }
         return switch (request.activity()) {
             case MOVE -> texts.get("transfer.move.title", count);

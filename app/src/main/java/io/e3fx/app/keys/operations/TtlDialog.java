@@ -97,7 +97,7 @@ final class TtlDialog extends RequestDialog {
             return;
         }
         close();
-        decided.accept(change.get(), quiet.isSelected() ? Notice.QUIET : Notice.TELL);
+        decided.accept(change.get(), quiet.isSelected() ? Notice.QUIET : Notice.NOTIFY);
     }
 
     private RadioButton radio(String name, String id, ToggleGroup group) {

@@ -119,7 +119,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
 
     @Override
     public void removeTtl(List<Key> keys) {
-        operations.changeTtl(keys, new TtlRun.Change.Remove(), TtlRun.Notice.TELL);
+        operations.changeTtl(keys, new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
     }
 
     @Override

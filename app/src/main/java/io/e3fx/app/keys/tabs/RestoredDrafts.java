@@ -45,6 +45,6 @@ public final class RestoredDrafts implements Drafts.Listener {
     @Override
     public void corrupt(int count) {
         page.host()
-                .warn(page.text("drafts.damaged", count, page.context().drafts().home()));
+                .warn(page.text("drafts.corrupt", count, page.context().drafts().home()));
     }
 }

@@ -39,11 +39,11 @@ public final class ChangeTexts {
     /** Describes the undo state of an entry; empty if all its changes are simply applied. */
     String state(JournalEntry entry) {
         boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
-        boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED);
+        boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED);
         if (isUndone) {
             return texts.get(isDone ? "changes.state.partly" : "changes.state.undone");
         }
-        return entry.hasAny(JournalEntry.State.REFUSED) ? texts.get("changes.state.refused") : "";
+        return entry.hasAny(JournalEntry.State.REJECTED) ? texts.get("changes.state.rejected") : "";
     }
 
     /** Returns the title of a running task. */
@@ -53,7 +53,7 @@ public final class ChangeTexts {
 
     /** Describes the planned changes of a task for a confirmation dialog. */
     public String confirmation(TaskLabel label, KeyTally planned) {
-        return texts.get("tasks.told", task(label), texts.get("report.done", planned.planned(texts)));
+        return texts.get("tasks.summary", task(label), texts.get("report.done", planned.planned(texts)));
     }
 
     /** Summarizes the result of a task. */
@@ -108,9 +108,9 @@ public final class ChangeTexts {
             case KEY_CREATED -> Icon.ADD_KEY;
             case DIRECTORY_CREATED -> Icon.ADD_DIRECTORY;
             case VALUE_CHANGED -> Icon.EDIT;
-            case TIME_CHANGED -> Icon.CLOCK;
+            case TTL_CHANGED -> Icon.CLOCK;
             case KEY_DELETED, DIRECTORY_DELETED -> Icon.DELETE;
-            case UNANSWERED -> Icon.WARNING;
+            case NO_RESPONSE -> Icon.WARNING;
         };
     }
 

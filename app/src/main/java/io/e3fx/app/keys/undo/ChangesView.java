@@ -156,7 +156,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         Optional<JournalEntry> selected = selected();
         details.show(selected);
         undo.setDisable(selected.filter(
-                        entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REFUSED))
+                        entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
                 .isEmpty());
         redo.setDisable(
                 selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE)).isEmpty());

@@ -208,7 +208,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
             String state = switch (item.state()) {
                 case DONE -> "";
                 case UNDONE -> ", " + texts.get("changes.state.undone");
-                case REFUSED -> ", " + texts.get("changes.state.refused");
+                case REJECTED -> ", " + texts.get("changes.state.rejected");
             };
             setText(change.key() + "   " + texts.kind(change.kind()) + state);
             setGraphic(new IconView(ChangeTexts.icon(change.kind())));

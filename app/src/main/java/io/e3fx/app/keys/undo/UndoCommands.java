@@ -62,7 +62,7 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
         String subject = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
         if (report.isAllDone()) {
             String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
-            page.host().toast(entry.single().isPresent() ? done : page.text("tasks.told", done, texts.report(report)));
+            page.host().toast(entry.single().isPresent() ? done : page.text("tasks.summary", done, texts.report(report)));
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             showResult(subject, report.failures().getFirst());
         } else {

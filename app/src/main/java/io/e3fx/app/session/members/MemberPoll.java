@@ -235,7 +235,7 @@ public final class MemberPoll implements Runnable {
             case LEADER -> response.isLeader() ? ObservedState.LEADER : ObservedState.LEADERLESS;
             case FOLLOWER -> stats.leaderId().isPresent() ? ObservedState.FOLLOWER : ObservedState.LEADERLESS;
             case CANDIDATE -> ObservedState.LEADERLESS;
-            case UNTOLD -> ObservedState.UNTOLD;
+            case UNTOLD -> ObservedState.ROLE_UNKNOWN;
         };
     }
 }

@@ -116,7 +116,7 @@ public record ObservedMember(
         LEADER,
         FOLLOWER,
         /** The member responds, but reveals its role only to root. */
-        UNTOLD,
+        ROLE_UNKNOWN,
         /** The member responds, but no member knows a leader. */
         LEADERLESS,
         /** The member responds, but is partitioned from the leader, so its data is stale. */
@@ -135,7 +135,7 @@ public record ObservedMember(
 
         /** Whether the member appears to be the leader or connected to it, so that its data is current. */
         public boolean isConnected() {
-            return this == LEADER || this == FOLLOWER || this == UNTOLD;
+            return this == LEADER || this == FOLLOWER || this == ROLE_UNKNOWN;
         }
     }
 }

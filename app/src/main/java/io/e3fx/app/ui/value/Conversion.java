@@ -29,7 +29,7 @@ sealed interface Conversion {
             Display display, Format format, Charset charset, Bytes value, long modRevision, Disclosure disclosure) {
         return switch (display) {
             case AS_IS -> coloured(format, value.text());
-            case LAID_OUT -> of(format, Formats.pretty(format, value.text()));
+            case FORMATTED -> of(format, Formats.pretty(format, value.text()));
             case MINIFIED -> of(format, Formats.minify(format, value.text()));
             case BYTES -> new Text(HexDump.of(value.toArray()), Spans.none());
             case HEX, BASE64 -> new Text(display.encoding().orElseThrow().encode(value), Spans.none());

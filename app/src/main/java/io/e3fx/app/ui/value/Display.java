@@ -9,7 +9,7 @@ enum Display {
     /** As stored. */
     AS_IS,
     /** Pretty-printed. */
-    LAID_OUT,
+    FORMATTED,
     /** Without optional whitespace. */
     MINIFIED,
     /** Decoded from base64, as text. */
@@ -34,7 +34,7 @@ enum Display {
         return switch (this) {
             case HEX -> Optional.of(ByteEncoding.HEX);
             case BASE64 -> Optional.of(ByteEncoding.BASE64);
-            case AS_IS, LAID_OUT, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
+            case AS_IS, FORMATTED, MINIFIED, DECODED, DECODED_BYTES, BYTES, UNPACKED, OBJECT, PROTOBUF ->
                 Optional.empty();
         };
     }

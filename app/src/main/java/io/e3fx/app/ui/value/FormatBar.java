@@ -59,7 +59,7 @@ final class FormatBar extends HBox implements AutoCloseable {
         menu(format, "value-format", "value.format");
         menu(display, "value-display", "value.display");
         menu(charset, "value-charset", "value.charset");
-        prettyPrint = action(Icon.LAY_OUT, "value.layOut", "lay-out", model::prettyPrint);
+        prettyPrint = action(Icon.PRETTY_PRINT, "value.prettyPrint", "pretty-print", model::prettyPrint);
         minify = action(Icon.MINIFY, "value.minify", "minify", model::minify);
         valid = Nodes.label(texts.get("value.valid"), "value-valid");
         valid.setGraphic(new IconView(Icon.CHECK));
@@ -151,7 +151,7 @@ final class FormatBar extends HBox implements AutoCloseable {
     private static boolean isOffered(Display display, ValueState now) {
         return switch (display) {
             case AS_IS, BYTES -> true;
-            case LAID_OUT, MINIFIED -> Formats.hasRules(now.format());
+            case FORMATTED, MINIFIED -> Formats.hasRules(now.format());
             case DECODED, DECODED_BYTES -> now.facts().isBase64();
             case HEX, BASE64 -> !now.facts().bytes().isText() || display == now.display();
             case UNPACKED -> now.facts().bytes() == ByteKind.GZIP;

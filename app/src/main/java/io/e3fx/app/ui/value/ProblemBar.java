@@ -121,7 +121,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
                         Icon.WARNING,
                         "warning",
                         texts.get("value.refused.charset", invalidText.charset().name()));
-            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.damaged"));
+            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.corrupt"));
             case ConversionFailure.InvalidInput _ ->
                 showMessage(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
             case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.base64"));

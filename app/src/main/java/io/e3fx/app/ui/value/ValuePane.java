@@ -118,7 +118,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private boolean isTable() {
         return switch (model.stateProperty().get().display()) {
             case BYTES, DECODED_BYTES, HEX -> true;
-            case AS_IS, LAID_OUT, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT, PROTOBUF -> false;
+            case AS_IS, FORMATTED, MINIFIED, DECODED, BASE64, UNPACKED, OBJECT, PROTOBUF -> false;
         };
     }
 

@@ -169,7 +169,7 @@ final class ValueViewModel implements AutoCloseable {
         state.set(state.get().selected(format));
         analyse(Duration.ZERO);
         Display display = state.get().display();
-        if (display == Display.LAID_OUT || display == Display.MINIFIED) {
+        if (display == Display.FORMATTED || display == Display.MINIFIED) {
             convert(display, state.get().charset());
         }
     }
@@ -197,7 +197,7 @@ final class ValueViewModel implements AutoCloseable {
 
     /** Pretty-prints the value if it is editable, and otherwise only the displayed text. */
     void prettyPrint() {
-        reformat(Display.LAID_OUT);
+        reformat(Display.FORMATTED);
     }
 
     /** Minifies the value if it is editable, and otherwise only the displayed text. */

@@ -41,7 +41,7 @@ class AccountSelectionTest {
         assertThat(root.disabledReason(Action.SET_PASSWORD)).isEmpty();
         assertThat(root.disabledReason(Action.REMOVE_ROLE)).contains(DisabledReason.ROOT_ROLE);
         assertThat(selection(true, Scope.ALL, "ann", "editors").disabledReason(Action.SET_ROLES))
-                .contains(DisabledReason.ONESELF);
+                .contains(DisabledReason.CURRENT_USER);
         assertThat(selection(false, Scope.ALL, "root", "editors").disabledReason(Action.REMOVE_USER))
                 .isEmpty();
     }
@@ -49,7 +49,7 @@ class AccountSelectionTest {
     @Test
     void revokeRequiresSelectedPermission() {
         AccountSelection now = selection(true, Scope.ALL, "bob", "editors");
-        assertThat(now.disabledReason(Action.ALLOW)).isEmpty();
-        assertThat(now.disabledReason(Action.FORBID)).contains(DisabledReason.NOTHING_CHOSEN);
+        assertThat(now.disabledReason(Action.GRANT)).isEmpty();
+        assertThat(now.disabledReason(Action.REVOKE)).contains(DisabledReason.NO_SELECTION);
     }
 }

@@ -94,7 +94,7 @@ class TreeDragTest implements TreeDrops {
         press(robot);
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));
-        assertThat(started).as("while the files are made").hasValue(0);
+        assertThat(started).as("while the files are created").hasValue(0);
         kit.clock().advance(Duration.ofMillis(250));
         move(robot);
         assertThat(started).hasValue(1);

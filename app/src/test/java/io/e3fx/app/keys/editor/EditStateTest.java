@@ -37,7 +37,7 @@ class EditStateTest {
     private static final EtcdException PROBLEM = new ClientException(Reason.UNREACHABLE, "nobody");
     private static final Input LEASED_CONFLICT = conflict(
             new KeyNode(NEWER.key(), NEWER.value(), false, Optional.empty(), Optional.empty(), List.of(), 7, 1, 42, 2));
-    private static final Input UNANSWERED =
+    private static final Input NO_RESPONSE =
             new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
     private final EditState viewing = EditState.initial()
@@ -126,13 +126,13 @@ class EditStateTest {
     @Test
     void detectsAppliedSaveAfterLostResponse() {
         KeyNode done = key("/k", "mine", 6);
-        EditState resolving = saving.next(UNANSWERED);
-        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, ViewNote.SAVED_AFTER_ALL));
+        EditState resolving = saving.next(NO_RESPONSE);
+        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, ViewNote.SAVE_CONFIRMED));
     }
 
     @Test
     void reportsUnknownOutcomeIfSaveIsNotVisible() {
-        EditState resolving = saving.next(UNANSWERED);
+        EditState resolving = saving.next(NO_RESPONSE);
         assertThat(resolving.next(new Input.Read(BASE)))
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), SAME, new Note.Unknown("lost")));
         assertThat(resolving.next(new Input.NotRead(Key.of("/k"), PROBLEM)))
@@ -263,7 +263,7 @@ class EditStateTest {
     @Test
     void skipsSaveIfServerHasSameValue() {
         KeyNode same = key("/k", "mine", 8);
-        EditState shown = new EditState.Viewing(same, ViewNote.ALREADY_SO);
+        EditState shown = new EditState.Viewing(same, ViewNote.UP_TO_DATE);
         assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
                 .isEqualTo(shown);
         assertThat(saving.next(LEASED_CONFLICT).next(new Input.Read(same))).isEqualTo(shown);

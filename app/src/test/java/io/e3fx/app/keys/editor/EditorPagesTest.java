@@ -86,7 +86,7 @@ class EditorPagesTest {
         edit("/k", "1 mine\nb\nc\nd\n2 mine\n", "1\nb\nc\nd\n2\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
         pages.merge();
-        assertThat(storedDraft().merge()).as("nothing was done by hand").isEmpty();
+        assertThat(storedDraft().merge()).as("no manual action").isEmpty();
         merge().choose(Resolution.BOTH);
         merge().type("by hand\n" + text());
         String before = text();

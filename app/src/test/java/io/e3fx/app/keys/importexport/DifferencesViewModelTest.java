@@ -31,7 +31,7 @@ class DifferencesViewModelTest {
     private void runComparison() {
         Planner planner = new Planner(here, OperationLimits.defaults(), kit.clock());
         model.compare(() -> planner.compareDirectory(
-                there, Transfer.Kind.TAKE_OVER, new Transfer.Route(Key.ROOT, Key.ROOT), Planner.Scope.BOTH));
+                there, Transfer.Kind.IMPORT, new Transfer.Route(Key.ROOT, Key.ROOT), Planner.Scope.BOTH));
     }
 
     @Test
@@ -44,7 +44,7 @@ class DifferencesViewModelTest {
         State.Found found = (State.Found) model.stateProperty().get();
         assertThat(found.rows())
                 .extracting(row -> row.difference().kind())
-                .containsExactly(Kind.NEW, Kind.ONLY_HERE, Kind.SAME);
+                .containsExactly(Kind.NEW, Kind.ONLY_IN_TARGET, Kind.SAME);
         assertThat(model.selectedProperty().get().planned(Texts.load())).isEqualTo("Create 1 key");
         assertThat(model.plan().orElseThrow().deletes()).isEmpty();
         model.selectAll(true);

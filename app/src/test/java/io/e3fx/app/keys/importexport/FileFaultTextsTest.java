@@ -14,7 +14,7 @@ class FileFaultTextsTest {
                 .allSatisfy(fault ->
                         assertThat(texts.get("file.fault." + fault, 1, 2, 3)).doesNotContain("{"));
         assertThat(texts.get("file.fault.UNKNOWN", "keys.txt")).contains("-w json");
-        assertThat(texts.get("file.fault.TWICE", "a", 3)).isEqualTo("Line 3: Duplicate key a.");
-        assertThat(texts.get("file.fault.TWICE", "a", 0)).isEqualTo("Duplicate key a.");
+        assertThat(texts.get("file.fault.DUPLICATE_KEY", "a", 3)).isEqualTo("Line 3: Duplicate key a.");
+        assertThat(texts.get("file.fault.DUPLICATE_KEY", "a", 0)).isEqualTo("Duplicate key a.");
     }
 }

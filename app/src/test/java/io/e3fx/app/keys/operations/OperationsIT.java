@@ -91,7 +91,7 @@ abstract class OperationsIT {
         other = new V2Client(endpoints);
         Instant deadline = clock.instant().plusSeconds(30);
         while (!(keys.write(Write.put(Key.of("/started"), Bytes.of(""), Ttl.NONE)) instanceof WriteOutcome.Applied)) {
-            assertThat(clock.instant()).as("the cluster takes writes").isBefore(deadline);
+            assertThat(clock.instant()).as("the cluster accepts writes").isBefore(deadline);
             Thread.onSpinWait();
         }
     }
@@ -241,7 +241,7 @@ abstract class OperationsIT {
         assertThat(values("/b")).containsOnlyKeys("/b/k");
         assertThat(read("/b/k").value()).contains(Bytes.of("theirs"));
         assertThat(values("/a").get("/a/k"))
-                .as("only v3 can leave the whole move of a key")
+                .as("only v3 can skip the whole move of a key")
                 .isEqualTo(api == ApiVersion.V2 ? "1" : null);
         assertThat(read("/a/l").ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(280));
     }
@@ -287,10 +287,10 @@ abstract class OperationsIT {
         set("/a/l", "2");
         Duration hour = Duration.ofHours(1);
 
-        changeTtl(new TtlRun.Change.To(hour), TtlRun.Notice.TELL);
+        changeTtl(new TtlRun.Change.To(hour), TtlRun.Notice.NOTIFY);
         changeTtl(new TtlRun.Change.Extend(hour), TtlRun.Notice.QUIET);
         assertThat(read("/a/l").ttl().orElseThrow()).isGreaterThan(hour);
-        changeTtl(new TtlRun.Change.Remove(), TtlRun.Notice.TELL);
+        changeTtl(new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
 
         assertThat(read("/a/k").expires()).isFalse();
         assertThat(values("/a")).isEqualTo(Map.of("/a/k", "1", "/a/l", "2"));

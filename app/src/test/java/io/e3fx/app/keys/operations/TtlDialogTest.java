@@ -58,7 +58,7 @@ class TtlDialogTest {
     @Test
     void setsTypedTtl(FxRobot robot) {
         robot.clickOn("#ttl-dialog-time").write("2 h").push(KeyCode.SHORTCUT, KeyCode.ENTER);
-        assertThat(decided).containsExactly(new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.TELL);
+        assertThat(decided).containsExactly(new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.NOTIFY);
     }
 
     @Test
@@ -71,7 +71,7 @@ class TtlDialogTest {
     @Test
     void removesTtlWithoutInput(FxRobot robot) {
         robot.clickOn("#ttl-dialog-remove").clickOn("#dialog-action");
-        assertThat(decided).containsExactly(new TtlRun.Change.Remove(), TtlRun.Notice.TELL);
+        assertThat(decided).containsExactly(new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
     }
 
     @Test

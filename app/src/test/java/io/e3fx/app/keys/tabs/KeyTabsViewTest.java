@@ -63,7 +63,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
         });
         robot.push(KeyCode.RIGHT);
         assertThat(shown()).isEqualTo("/a");
-        assertThat(handle("/a").isFocused()).as("the focus goes along").isTrue();
+        assertThat(handle("/a").isFocused()).as("the focus follows").isTrue();
         robot.push(KeyCode.DELETE);
         assertThat(model.paths()).isEqualTo(List.of(Key.of("/b"), Key.of("/c")));
     }

@@ -60,7 +60,7 @@ class KeyTreeViewModelTest {
         assertThat(keys.takeReads()).containsExactly("/app", "/app/d");
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a");
         assertThat(app.isDirectory(Key.of("/app"))).isTrue();
-        assertThat(app.isDirectory(Key.ROOT)).as("perhaps not to be read").isFalse();
+        assertThat(app.isDirectory(Key.ROOT)).as("may be unreadable").isFalse();
         assertThat(app.linesProperty().get().indexOf(KeyNodes.line("/other"))).isNegative();
         app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/d/b", "3"))));
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a", "/app/d/b");

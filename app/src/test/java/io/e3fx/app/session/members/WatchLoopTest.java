@@ -189,7 +189,7 @@ class WatchLoopTest {
 
     private WatchUpdate next() throws InterruptedException {
         WatchUpdate update = updates.poll(10, TimeUnit.SECONDS);
-        assertThat(update).as("something told within 10 s").isNotNull();
+        assertThat(update).as("a notification within 10 s").isNotNull();
         return update;
     }
 }

@@ -134,7 +134,7 @@ class ValuePaneTest {
     @Test
     void prettyPrintedViewShowsNoticeAndCanBeReverted(FxRobot robot) {
         show(robot, "{\"a\":1}", false);
-        robot.clickOn("#lay-out");
+        robot.clickOn("#pretty-print");
         assertThat(text(robot, ".problem-sentence")).contains("(read-only)");
         assertThat(pane.valueProperty().get().text()).isEqualTo("{\"a\":1}");
         robot.clickOn("#value-as-is");

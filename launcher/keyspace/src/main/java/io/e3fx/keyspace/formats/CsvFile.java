@@ -156,7 +156,7 @@ final class CsvFile {
         } catch (ArithmeticException | NumberFormatException _) {
             // Reported below.
         }
-        throw new InvalidFileException(Fault.TIME, row.line(), cell);
+        throw new InvalidFileException(Fault.TTL, row.line(), cell);
     }
 
     /** A table row, which may span several lines of text. */

@@ -17,7 +17,7 @@ final class EntryCollector {
     /** Adds the entry that starts in this line; the entries of a folder have line 0. */
     void add(FileEntry entry, int line) throws InvalidFileException {
         if (!names.add(entry.name())) {
-            throw new InvalidFileException(Fault.TWICE, entry.name().toString(), line);
+            throw new InvalidFileException(Fault.DUPLICATE_KEY, entry.name().toString(), line);
         }
         if (entries.size() == FileLimits.MAX_KEYS) {
             throw new InvalidFileException(Fault.TOO_MANY, FileLimits.MAX_KEYS);

@@ -103,7 +103,7 @@ public final class ExportAdapter {
             losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
         }
         if (entry.ttl().isPresent() && !format.supportsTtl()) {
-            losses.add(Loss.TIME, entry.name().toString());
+            losses.add(Loss.TTL, entry.name().toString());
         }
         entries.add(order(name.text()), count++, entry.withName(name));
     }

@@ -70,10 +70,10 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
         }
         Bytes value = node.value().orElse(Bytes.EMPTY);
         if (LostBytes.areIn(value)) {
-            losses.add(Loss.DAMAGED, key.toString());
+            losses.add(Loss.LOST_BYTES, key.toString());
         }
         if (node.expires() && node.remainingTtl().isEmpty()) {
-            losses.add(Loss.TIME, key.toString());
+            losses.add(Loss.TTL, key.toString());
         }
         isOneKey = key.equals(selection.getFirst());
         haveLeadingSeparator &= key.bytes().indexOf(separator, 0) == 0;
@@ -103,7 +103,7 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     @Override
     public void listed(KeyNode node, boolean isEmpty) {
         if (isEmpty || node.expires()) {
-            losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TIME, node.key().toString());
+            losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TTL, node.key().toString());
         }
     }
 

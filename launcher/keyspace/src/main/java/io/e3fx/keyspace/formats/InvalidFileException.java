@@ -24,7 +24,7 @@ public final class InvalidFileException extends Exception {
         /** Neither UTF-8 nor UTF-16. Arguments: the line. */
         ENCODING,
         /** Binary data. */
-        NO_TEXT,
+        NOT_TEXT,
         /** Neither the name nor the content identifies a format. Arguments: the file name. */
         UNKNOWN,
         /** A response of the v2 API. */
@@ -40,13 +40,13 @@ public final class InvalidFileException extends Exception {
         /** The top level is not a mapping. */
         NO_NAMES,
         /** Arguments: the name, the line or 0 in a folder. */
-        TWICE,
+        DUPLICATE_KEY,
         /** A table has no header row. */
         NO_COLUMNS,
         /** A row has no key, no value or too many cells. Arguments: the line. */
         CELLS,
         /** Arguments: the line, the value. */
-        TIME,
+        TTL,
         /** Arguments: the line, the content of the encoding column. */
         VALUE_ENCODING,
         /** Arguments: the line. */

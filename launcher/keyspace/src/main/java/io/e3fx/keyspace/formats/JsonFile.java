@@ -187,7 +187,7 @@ final class JsonFile {
         }
         entries.add(new FileEntry(key, value), line);
         if (hasLease) {
-            entries.lose(Loss.TIME, key.toString());
+            entries.lose(Loss.TTL, key.toString());
         }
     }
 

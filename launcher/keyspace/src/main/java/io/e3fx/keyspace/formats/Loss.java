@@ -3,7 +3,7 @@ package io.e3fx.keyspace.formats;
 /** A kind of data loss in an import or export. */
 public enum Loss {
     /** The key is transferred without its TTL. */
-    TIME,
+    TTL,
     /** The key is omitted because the format does not support binary data. */
     BYTES,
     /** The key has another name in the file. */
@@ -11,7 +11,7 @@ public enum Loss {
     /** Too many other keys have the same name in the file: the key is omitted. */
     NAME_TAKEN,
     /** The value contains replacement characters for bytes that the API cannot return. */
-    DAMAGED,
+    LOST_BYTES,
     /** An empty directory is omitted. */
     EMPTY_DIRECTORY,
     /** A key that e3w uses as a directory marker is omitted. */

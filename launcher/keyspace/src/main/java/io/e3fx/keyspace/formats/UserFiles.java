@@ -78,7 +78,7 @@ public final class UserFiles {
         return switch (FileText.decode(bytes)) {
             case FileText.Decoded(String text) -> text;
             case FileText.OtherEncoding(int line) -> throw new InvalidFileException(Fault.ENCODING, line);
-            case FileText.Binary _ -> throw new InvalidFileException(Fault.NO_TEXT);
+            case FileText.Binary _ -> throw new InvalidFileException(Fault.NOT_TEXT);
         };
     }
 

@@ -36,7 +36,7 @@ public record Differences(Plan plan, List<KeyNode> onlyHere, List<KeyNode> uncer
         Stream<KeyDifference> planned = plan.puts().stream().map(Differences::difference);
         Stream<KeyDifference> onlyAtTarget = onlyHere.stream()
                 .map(node -> new KeyDifference(
-                        node.key(), Kind.ONLY_HERE, Optional.of(node), Optional.empty(), Optional.empty()));
+                        node.key(), Kind.ONLY_IN_TARGET, Optional.of(node), Optional.empty(), Optional.empty()));
         Stream<KeyDifference> undecided = uncertain.stream()
                 .map(node -> new KeyDifference(
                         node.key(),

@@ -23,7 +23,7 @@ public record KeyDifference(
         /** The value or the TTL differs. */
         CHANGED,
         /** The key exists only at the destination. */
-        ONLY_HERE,
+        ONLY_IN_TARGET,
         /** The plan excludes the key. */
         BLOCKED,
         SAME;
@@ -37,7 +37,7 @@ public record KeyDifference(
             return switch (this) {
                 case NEW -> Optional.of(KeyTally.Effect.CREATE);
                 case CHANGED -> Optional.of(KeyTally.Effect.UPDATE);
-                case ONLY_HERE -> Optional.of(KeyTally.Effect.DELETE);
+                case ONLY_IN_TARGET -> Optional.of(KeyTally.Effect.DELETE);
                 case BLOCKED, SAME -> Optional.empty();
             };
         }

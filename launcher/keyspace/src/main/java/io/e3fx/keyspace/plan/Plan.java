@@ -137,7 +137,7 @@ public record Plan(
     public int unrenewedCount() {
         return switch (kind) {
             case MOVE, COPY, RESTORE -> 0;
-            case TAKE_OVER, FROM_SNAPSHOT ->
+            case IMPORT, FROM_SNAPSHOT ->
                 (int) writtenLeases(tree)
                         .filter(lease -> !liveLeases.contains(lease))
                         .count();
@@ -160,7 +160,7 @@ public record Plan(
     }
 
     static boolean sharesLease(KeyNode source, KeyNode target, Transfer.Kind kind) {
-        return kind != Transfer.Kind.TAKE_OVER && source.lease() != 0 && source.lease() == target.lease();
+        return kind != Transfer.Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
     }
 
     public int keyCount() {

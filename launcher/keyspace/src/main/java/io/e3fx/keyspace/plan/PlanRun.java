@@ -140,7 +140,7 @@ public final class PlanRun implements Job {
                 case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
                 case RESTORE -> Optional.of(new Ttl.FormerLease(source.lease()));
                 // Its owner may be renewing the lease, so the time since it was read is not subtracted.
-                case TAKE_OVER, FROM_SNAPSHOT ->
+                case IMPORT, FROM_SNAPSHOT ->
                     plan.liveLeases().contains(source.lease())
                             ? Optional.of(new Ttl.OnLease(source.lease()))
                             : source.ttl().map(left -> new Ttl.Shared(source.lease(), Ttl.of(left)));

@@ -41,7 +41,7 @@ public final class Planner {
     /** Whether a comparison includes keys that exist only at the destination. */
     public enum Scope {
         /** Compares only the keys that exist at the source. */
-        THERE,
+        SOURCE_ONLY,
         BOTH
     }
 
@@ -164,7 +164,7 @@ public final class Planner {
         Key top = naming.top(prefix);
         KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, now);
         return compare(
-                Transfer.to(Transfer.Kind.TAKE_OVER, top, top),
+                Transfer.to(Transfer.Kind.IMPORT, top, top),
                 wanted.subtree(),
                 wanted.mayOmit(),
                 contents.losses().and(wanted.losses()),
@@ -198,7 +198,7 @@ public final class Planner {
     private Differences compare(Transfer transfer, Subtree wanted, Predicate<Key> mayOmit, Losses losses, Scope scope)
             throws EtcdException, InterruptedException {
         Plan plan = plan(transfer, new WantedEntries(List.of(wanted), List.of()));
-        if (scope == Scope.THERE) {
+        if (scope == Scope.SOURCE_ONLY) {
             return new Differences(plan, losses);
         }
         try {

@@ -18,7 +18,7 @@ public record Transfer(Kind kind, List<Route> routes) {
         /** Deleted keys are created again. */
         RESTORE,
         /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
-        TAKE_OVER,
+        IMPORT,
         /** A copy from a snapshot: a key keeps its lease if that exists here, and otherwise gets a new one. */
         FROM_SNAPSHOT
     }
@@ -92,7 +92,7 @@ public record Transfer(Kind kind, List<Route> routes) {
             if (route.source().isRoot() || route.target().isRoot()) {
                 return Optional.of(Fault.ROOT);
             }
-            boolean isOneStore = kind != Kind.TAKE_OVER && kind != Kind.FROM_SNAPSHOT;
+            boolean isOneStore = kind != Kind.IMPORT && kind != Kind.FROM_SNAPSHOT;
             if (isOneStore && route.source().bytes().equals(route.target().bytes())) {
                 return Optional.of(Fault.SAME_PLACE);
             }

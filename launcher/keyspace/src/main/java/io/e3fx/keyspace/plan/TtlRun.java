@@ -40,7 +40,7 @@ public final class TtlRun implements Job {
 
     /** Whether watchers are notified of the new TTL. */
     public enum Notice {
-        TELL,
+        NOTIFY,
         /**
          * Uses {@code refresh=true}, which neither resends values nor notifies watchers. Ignored for {@link
          * Change.Remove}.

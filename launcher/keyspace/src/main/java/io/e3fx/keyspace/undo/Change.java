@@ -37,17 +37,17 @@ public record Change(
     public enum Kind {
         KEY_CREATED,
         VALUE_CHANGED,
-        TIME_CHANGED,
+        TTL_CHANGED,
         KEY_DELETED,
         DIRECTORY_CREATED,
         DIRECTORY_DELETED,
-        UNANSWERED
+        NO_RESPONSE
     }
 
     public Kind kind() {
         if (before.isEmpty() && after.isEmpty()) {
             if (rejection.equals(Optional.of(UndoRejection.OUTCOME_UNKNOWN))) {
-                return Kind.UNANSWERED;
+                return Kind.NO_RESPONSE;
             }
             return action.isRemoval() ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
         }
@@ -58,7 +58,7 @@ public record Change(
         if (before.isEmpty() || before.get().isDirectory() != isDirectory) {
             return isDirectory ? Kind.DIRECTORY_CREATED : Kind.KEY_CREATED;
         }
-        return isDirectory || before.get().value().equals(after.get().value()) ? Kind.TIME_CHANGED : Kind.VALUE_CHANGED;
+        return isDirectory || before.get().value().equals(after.get().value()) ? Kind.TTL_CHANGED : Kind.VALUE_CHANGED;
     }
 
     /** Creates a change from the response to a write. */
@@ -111,7 +111,7 @@ public record Change(
             case DIRECTORY_DELETED -> before.map(_ -> new Write.DeletePrefix(key));
             case KEY_DELETED -> before.map(NodeWrites::delete);
             case KEY_CREATED, DIRECTORY_CREATED -> after.map(node -> NodeWrites.create(node, node.sameTtl()));
-            case VALUE_CHANGED, TIME_CHANGED, UNANSWERED ->
+            case VALUE_CHANGED, TTL_CHANGED, NO_RESPONSE ->
                 after.map(node ->
                         NodeWrites.update(before.orElseThrow(), node.value().orElse(Bytes.EMPTY), node.sameTtl()));
         };

@@ -125,7 +125,7 @@ public final class Journal {
         }
         JournalEntry entry = entries.get(position);
         for (int item : items) {
-            entry = entry.with(item, JournalEntry.State.REFUSED);
+            entry = entry.with(item, JournalEntry.State.REJECTED);
         }
         return new Journal(limits, entries.with(position, entry), undone, restored, characters);
     }

@@ -13,7 +13,7 @@ import org.pcollections.TreePVector;
  * @param number increases with each entry
  * @param items the changes in the order in which they were applied; never empty
  * @param undoneCount the number of items that are {@link State#UNDONE}
- * @param rejectedCount the number of items that are {@link State#REFUSED}
+ * @param rejectedCount the number of items that are {@link State#REJECTED}
  */
 public record JournalEntry(long number, TaskLabel label, PVector<Item> items, int undoneCount, int rejectedCount) {
 
@@ -21,7 +21,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
         DONE,
         UNDONE,
         /** Undo was not possible. */
-        REFUSED
+        REJECTED
     }
 
     /**
@@ -56,7 +56,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
                 label,
                 items.with(index, new Item(item.change(), item.group(), state)),
                 undoneCount + difference(State.UNDONE, item.state(), state),
-                rejectedCount + difference(State.REFUSED, item.state(), state));
+                rejectedCount + difference(State.REJECTED, item.state(), state));
     }
 
     private static int difference(State counted, State before, State after) {
@@ -86,7 +86,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
         return switch (state) {
             case DONE -> undoneCount + rejectedCount < items.size();
             case UNDONE -> undoneCount > 0;
-            case REFUSED -> rejectedCount > 0;
+            case REJECTED -> rejectedCount > 0;
         };
     }
 

@@ -50,7 +50,7 @@ class ExportAdapterTest {
         FileEntry bytes = new FileEntry(Bytes.of("bytes"), BYTES);
         FileEntry timed = new FileEntry(Bytes.of("timed"), Bytes.of("1"), Optional.of(Duration.ofSeconds(9)));
         assertThat(fit(FileFormat.PROPERTIES, bytes, timed).losses().names())
-                .isEqualTo(Map.of(Loss.BYTES, List.of("bytes"), Loss.TIME, List.of("timed")));
+                .isEqualTo(Map.of(Loss.BYTES, List.of("bytes"), Loss.TTL, List.of("timed")));
         assertThat(fit(FileFormat.CSV, bytes, timed).losses()).isEqualTo(Losses.NONE);
         assertThat(names(fit(FileFormat.ENV, new FileEntry("nul", "a\0b")))).isEmpty();
     }

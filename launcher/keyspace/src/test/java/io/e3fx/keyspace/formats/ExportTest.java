@@ -50,7 +50,7 @@ class ExportTest {
                     1,
                     7,
                     1));
-            assertThat(source.losses().names()).containsEntry(Loss.TIME, List.of("/a"));
+            assertThat(source.losses().names()).containsEntry(Loss.TTL, List.of("/a"));
         }
     }
 }

@@ -68,7 +68,7 @@ class KeyFilesTest {
 
     @Test
     void rejectsBinarySpreadsheet() {
-        assertRejected("t.csv", new byte[] {'P', 'K', 3, 4, 20, 0}, Fault.NO_TEXT);
+        assertRejected("t.csv", new byte[] {'P', 'K', 3, 4, 20, 0}, Fault.NOT_TEXT);
     }
 
     @ParameterizedTest
@@ -93,8 +93,8 @@ class KeyFilesTest {
         assertRejected("t.csv", "key,value\na,b\n```\n", Fault.CELLS, 3);
         assertRejected("t.csv", "key,value\na, \"b, c\"\n", Fault.CELLS, 2);
         assertRejected("t.csv", "key,value\na,\"b\n", Fault.UNCLOSED, 2);
-        assertRejected("t.csv", "key,value,ttl\na,b,soon\n", Fault.TIME, 2, "soon");
-        assertRejected("t.csv", "key,value\na,1\na,2\n", Fault.TWICE, "a", 3);
+        assertRejected("t.csv", "key,value,ttl\na,b,soon\n", Fault.TTL, 2, "soon");
+        assertRejected("t.csv", "key,value\na,1\na,2\n", Fault.DUPLICATE_KEY, "a", 3);
         assertRejected("t.csv", "key,value,encoding\na,?,base64\n", Fault.BASE64, 2);
         assertRejected("t.csv", "key,value,encoding\na,ff,hex\n", Fault.VALUE_ENCODING, 2, "hex");
     }
@@ -161,7 +161,7 @@ class KeyFilesTest {
                         Loss.EMPTY_DIRECTORY, List.of("empty")));
         assertRejected("x.yaml", "a: 1\nb:\n\tc: 1\n", Fault.SYNTAX, 3);
         assertRejected("x.yaml", "- a\n", Fault.NO_NAMES);
-        assertRejected("x.yaml", "a: 1\na: 2\n", Fault.TWICE, "a", 2);
+        assertRejected("x.yaml", "a: 1\na: 2\n", Fault.DUPLICATE_KEY, "a", 2);
     }
 
     @Test
@@ -193,7 +193,7 @@ class KeyFilesTest {
                 .isEqualTo(new FileContents(
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
-                        new Losses(Map.of(Loss.TIME, List.of("/c")), Map.of(Loss.TIME, 1))));
+                        new Losses(Map.of(Loss.TTL, List.of("/c")), Map.of(Loss.TTL, 1))));
         assertRejected("x.json", "{\"kvs\":[{\"key\":\"?\"}]}", Fault.BASE64, 1);
         assertRejected("x.json", "{\"a\":1,}", Fault.SYNTAX, 1);
         assertRejected("x.json", "{\n\"a\":NaN}", Fault.SYNTAX, 2, 8, "Non-standard token 'NaN'");
@@ -202,7 +202,7 @@ class KeyFilesTest {
 
     @Test
     void rejectsDuplicateProperties() {
-        assertRejected("x.properties", "a=1\na=2\n", Fault.TWICE, "a", 2);
+        assertRejected("x.properties", "a=1\na=2\n", Fault.DUPLICATE_KEY, "a", 2);
         assertRejected("x.properties", "a=\\u00\n", Fault.ESCAPE, 1);
         assertRejected("x.conf", "a 1\n", Fault.UNKNOWN, "x.conf");
     }
@@ -238,7 +238,7 @@ class KeyFilesTest {
         assertThat(read("empty-with-comment.env", "PASSWORD= # fill in\nPORT=80\n")
                         .entries())
                 .containsExactly(new FileEntry("PASSWORD", ""), new FileEntry("PORT", "80"));
-        assertRejected(".env", "A='1\n2'\n\nA=3\n", Fault.TWICE, "A", 4);
+        assertRejected(".env", "A='1\n2'\n\nA=3\n", Fault.DUPLICATE_KEY, "A", 4);
     }
 
     @Test
@@ -299,7 +299,7 @@ class KeyFilesTest {
                         new FileEntry("prod/pool", "5"),
                         new FileEntry("prod/host", "b"));
         assertRejected("x.yaml", "a: 1\nb:\n  <<: text\n", Fault.MERGE_KEY, 3);
-        assertRejected("x.yaml", "<<: {b: 1}\na: 1\na: 2\n", Fault.TWICE, "a", 3);
+        assertRejected("x.yaml", "<<: {b: 1}\na: 1\na: 2\n", Fault.DUPLICATE_KEY, "a", 3);
     }
 
     @Test

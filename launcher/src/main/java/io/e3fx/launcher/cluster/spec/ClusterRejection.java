@@ -18,12 +18,12 @@ public record ClusterRejection(Reason reason, List<String> values) {
         PEER_PORT("peer port %s is in use by %s, and a member cannot change its peer port: stop that program"),
         PEER_PORT_OF_OTHER("peer port %1$s is also assigned to cluster '%2$s', which is using it, and a member"
                 + " cannot change its peer port: stop that cluster with 'e3fx down %2$s'"),
-        MOST_MEMBERS("the cluster has %s members, the maximum for a local cluster"),
+        MEMBER_LIMIT("the cluster has %s members, the maximum for a local cluster"),
         REMOVES_LAST("%s is the last member: 'down' stops the cluster, 'reset' deletes its data"),
         WIPES_LAST("%s is the last member: stop the cluster and use 'reset' to delete its data"),
         JOIN_UNFINISHED("a membership change for %1$s is incomplete: run 'start %1$s' or 'remove %1$s' first"),
         REMOVAL_UNFINISHED("a membership change for %1$s is incomplete: run 'remove %1$s' first"),
-        OTHERS_SILENT("a member can join only while all others are ready; not ready: %s; 'start', 'resume',"
+        OTHERS_UNRESPONSIVE("a member can join only while all others are ready; not ready: %s; 'start', 'resume',"
                 + " 'heal' or 'remove' them first"),
         NO_MAJORITY("the remaining members would have no quorum: %s of %s ready"),
         NO_OTHER("no other member is ready");

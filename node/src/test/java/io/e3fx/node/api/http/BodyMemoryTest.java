@@ -100,7 +100,7 @@ final class BodyMemoryTest {
                     return response;
                 }
             }
-            assertThat(System.nanoTime()).as("nobody is refused").isLessThan(end);
+            assertThat(System.nanoTime()).as("no request is rejected").isLessThan(end);
             first.close();
             first = new RawClient(node.port());
         }

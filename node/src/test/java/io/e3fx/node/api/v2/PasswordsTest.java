@@ -92,7 +92,7 @@ class PasswordsTest {
                 .toList();
 
         assertThat(checks.get(3))
-                .as("one is under way and two wait")
+                .as("one is in flight and two are queued")
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withCauseInstanceOf(RejectedExecutionException.class);

@@ -130,9 +130,9 @@ class SerialFollowerTest {
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
         Thread append = Thread.ofPlatform().start(() -> append(follower));
-        RaftCluster.await("an append under way", () -> taken.contains("append begins"));
+        RaftCluster.await("an append in flight", () -> taken.contains("append begins"));
         Thread vote = Thread.ofPlatform().start(() -> vote(follower));
-        RaftCluster.await("a vote that waits", () -> vote.getState() == Thread.State.WAITING);
+        RaftCluster.await("the vote request blocks", () -> vote.getState() == Thread.State.WAITING);
 
         release.countDown();
         append.join();

@@ -100,7 +100,7 @@ class PeerSecurityTest {
             cluster.startAll();
 
             RaftCluster.await(
-                    "a leader of two",
+                    "the two members elect a leader",
                     () -> cluster.member(ids.get(0)).leadership().leader().isPresent()
                             && cluster.member(ids.get(1)).leadership().leader().isPresent());
             cluster.set(ids.get(0), "/a", "1");

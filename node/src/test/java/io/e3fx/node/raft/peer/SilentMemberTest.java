@@ -40,14 +40,14 @@ final class SilentMemberTest {
             MemberId id = cluster.ids().getFirst();
             relay.start(Integer.parseInt(cluster.address(id).replaceFirst(".*:", "")));
             network.remember(id, new MemberUrl("http://127.0.0.1:" + relay.port()));
-            RaftCluster.await("an answer", () -> responds(cluster, links, id));
+            RaftCluster.await("a response", () -> responds(cluster, links, id));
             PeerLink another = network.link(id);
             another.call(PeerCalls.CLUSTER_INFO, new byte[0]).get(10, TimeUnit.SECONDS);
 
             relay.swallow();
 
             CompletableFuture<byte[]> lost = another.call(PeerCalls.CLUSTER_INFO, new byte[0]);
-            RaftCluster.await("another answer", () -> responds(cluster, links, id));
+            RaftCluster.await("another response", () -> responds(cluster, links, id));
             assertThat(lost).failsWithin(Duration.ofSeconds(10));
             another.call(PeerCalls.CLUSTER_INFO, new byte[0]).get(10, TimeUnit.SECONDS);
         }

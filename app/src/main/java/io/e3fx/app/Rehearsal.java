@@ -1,15 +1,15 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.app.keys.events.EventsTool;
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.shell.MainWindow;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.client.Key;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,9 +1,6 @@
 package io.e3fx.app;
 
 import io.e3fx.app.keys.editor.Drafts;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
@@ -15,6 +12,9 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.settings.Theme;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -70,7 +70,8 @@ public final class Wiring {
                 folder -> controls.apply(folder, clusterTexts),
                 clusterTexts,
                 background);
-        SettingsStore settingsStore = new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
+        SettingsStore settingsStore =
+                new SettingsStore(settingsFile(home), settings, background, this::warnOfUnsavedSettings);
         choices.wrapsProperty()
                 .subscribe(wraps -> settingsStore.remember(wraps ? Settings.Wrapping.ON : Settings.Wrapping.OFF));
         window = new MainWindow(stage, clusters, theme, settingsStore, context);

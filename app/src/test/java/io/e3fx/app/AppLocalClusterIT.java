@@ -1,10 +1,9 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -12,6 +11,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.testkit.DefaultPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,7 +156,10 @@ class AppLocalClusterIT {
 
         driver.click("Start cluster");
 
-        driver.await("the cluster is running again", START, () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
+        driver.await(
+                "the cluster is running again",
+                START,
+                () -> driver.shows("Live") && driver.count(".member-chip.leader") == 1);
         driver.open("overview");
         driver.await("etcd2 has failed", () -> driver.shows("Failed"));
         driver.await(

@@ -3,12 +3,12 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.auth.AccountsTool;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.node.v3.V3Permission;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.e3fx.app;
 
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;

@@ -1,31 +1,31 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.local.experiments.Report;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.admin.AdminClient;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentEvent;
 import io.e3fx.launcher.experiment.Observation;

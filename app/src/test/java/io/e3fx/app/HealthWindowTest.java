@@ -2,12 +2,12 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;

@@ -2,12 +2,12 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.value.ValuePane;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.testkit.Hold;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,8 @@ class HistoryWindowTest extends KitWindow {
         assertThat(driver.shows("Version 2")).isTrue();
 
         driver.click("#revision-previous");
-        driver.expect("the previous revision", () -> driver.shows("Not live: revision 3") && rows().contains("a second"));
+        driver.expect(
+                "the previous revision", () -> driver.shows("Not live: revision 3") && rows().contains("a second"));
         assertThat(FxExtension.onFx(this::rows)).doesNotContain("later");
 
         openRevision("2");

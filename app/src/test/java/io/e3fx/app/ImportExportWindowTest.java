@@ -2,15 +2,15 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.keys.undo.Task;
-import io.e3fx.app.keys.importexport.ImportExportTool;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.keyspace.formats.FileFormat;
-import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

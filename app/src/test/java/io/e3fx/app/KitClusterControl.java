@@ -1,15 +1,15 @@
 package io.e3fx.app;
 
-import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.local.ClusterControl;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.logs.LogTail;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.experiment.Outcome;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;

@@ -1,11 +1,11 @@
 package io.e3fx.app;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.TestCluster;
@@ -75,7 +75,9 @@ abstract class KitWindow {
     }
 
     final ConnectionSettings access(ApiVersion api) {
-        return ConnectionSettings.of(Endpoint.parseList(cluster.url())).with(api).in(kit.environment());
+        return ConnectionSettings.of(Endpoint.parseList(cluster.url()))
+                .with(api)
+                .in(kit.environment());
     }
 
     final void connect() {

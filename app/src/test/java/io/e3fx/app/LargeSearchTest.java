@@ -2,9 +2,9 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.V3Request;

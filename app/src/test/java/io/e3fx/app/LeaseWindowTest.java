@@ -2,13 +2,13 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.undo.ChangesTool;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.cluster.leases.LeasesTool;
-import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.lease.Lease;
 import java.time.Duration;
@@ -191,7 +191,8 @@ class LeaseWindowTest extends KitWindow {
         driver.robot().clickOn(driver.label("/session/300"));
         driver.click("#search-extend");
         confirm.run();
-        driver.expect("the TTL is extended by an hour", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
+        driver.expect(
+                "the TTL is extended by an hour", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
         driver.click("#search-keep");
         confirm.run();
         driver.expect("no expiry", () -> expiringKeys().equals(List.of("/session/900")));

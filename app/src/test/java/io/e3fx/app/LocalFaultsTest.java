@@ -2,23 +2,23 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.undo.Task;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.cluster.health.MemberComparisonTool;
+import io.e3fx.app.keys.undo.Task;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.Session;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.testkit.TestCluster;
@@ -200,8 +200,8 @@ class LocalFaultsTest extends KitWindow {
     /** A connection to one member at an address that it does not advertise. */
     private Session byName(Endpoint member, BlockingQueue<WatchUpdate> updates) {
         Endpoint named = Endpoint.parse("http://localhost:" + member.uri().getPort());
-        Session session =
-                new Session(ConnectionSettings.of(List.of(named)).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+        Session session = new Session(
+                ConnectionSettings.of(List.of(named)).in(kit.environment()), updates::add, _ -> {}, _ -> {});
         session.start();
         driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
         return session;

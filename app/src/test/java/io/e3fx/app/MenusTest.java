@@ -2,10 +2,10 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.keys.search.SearchTool;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;

@@ -8,12 +8,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.e3fx.keyspace.destination.PlanTree;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.keyspace.destination.PlanTree;
 
 /** Rules about the data model that span the client, the keyspace module, the command line and the app. */
 @AnalyzeClasses(

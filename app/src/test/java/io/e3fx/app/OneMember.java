@@ -1,12 +1,12 @@
 package io.e3fx.app;
 
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

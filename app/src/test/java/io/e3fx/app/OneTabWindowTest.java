@@ -2,11 +2,11 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.keys.events.EventsTool;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.keys.operations.WriteForm;
+import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.testkit.MemberFlags;

@@ -3,28 +3,28 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.auth.AccountsTool;
-import io.e3fx.app.keys.undo.ChangesTool;
-import io.e3fx.app.keys.events.EventsTool;
-import io.e3fx.app.keys.importexport.ImportExportTool;
-import io.e3fx.app.local.experiments.ExperimentsTool;
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.health.MemberComparisonTool;
-import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.console.RequestsTool;
+import io.e3fx.app.keys.events.EventsTool;
+import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.local.experiments.ExperimentsTool;
+import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.console.RequestsTool;
-import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.workspace.Workspace;
-import io.e3fx.client.auth.AccountChange;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -145,7 +145,10 @@ class Pictures {
         writeFor(Duration.ofSeconds(8));
         driver.robot().interact(() -> members.actions().execute(new ClusterCommand.StartAfter(leader, Duration.ZERO)));
         writeFor(Duration.ofSeconds(18));
-        driver.await("the member is up again", START, () -> members.clusterProperty().get().upCount() == 3);
+        driver.await(
+                "the member is up again",
+                START,
+                () -> members.clusterProperty().get().upCount() == 3);
         picture("timeline");
         driver.open("keys");
     }

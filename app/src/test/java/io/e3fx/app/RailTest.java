@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.cluster.auth.AccountsTool;
 import io.e3fx.app.keys.undo.ChangesTool;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import javafx.geometry.Bounds;
@@ -70,7 +70,8 @@ class RailTest extends KitWindow {
         driver.click("#page-leases");
         run(AppCommand.SAVE);
         driver.expect(
-                "the visible key is saved", () -> driver.isUsable("#edit") && get("/k10").equals("new"));
+                "the visible key is saved",
+                () -> driver.isUsable("#edit") && get("/k10").equals("new"));
 
         driver.click("#page-access");
         run(ChangesTool.UNDO);

@@ -2,14 +2,14 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.MemberFacts;
-import io.e3fx.app.session.Session;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;

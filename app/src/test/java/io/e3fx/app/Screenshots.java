@@ -1,7 +1,7 @@
 package io.e3fx.app;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

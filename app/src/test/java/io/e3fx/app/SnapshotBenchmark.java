@@ -105,7 +105,8 @@ class SnapshotBenchmark {
                             "--keys-only",
                             key(0)))
                     .contains(key(0));
-            System.out.printf("etcd: restored after %.1f s, first read after %.1f s%n", restored, secondsSince(startedAt));
+            System.out.printf(
+                    "etcd: restored after %.1f s, first read after %.1f s%n", restored, secondsSince(startedAt));
         } finally {
             etcd.destroyForcibly().waitFor();
         }

@@ -3,11 +3,11 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.e3fx.app.keys.undo.ChangesTool;
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.snapshot.SnapshotIndex;
@@ -149,7 +149,8 @@ class SnapshotWindowTest extends KitWindow {
         driver.expect("the hit", () -> driver.showsPartly("/app/revoked"));
         driver.reveal(Key.ROOT);
         driver.expect(
-                "the root", () -> driver.workspace().cluster().selectedDirectory().isRoot());
+                "the root",
+                () -> driver.workspace().cluster().selectedDirectory().isRoot());
     }
 
     private void compareWithTheCluster() {

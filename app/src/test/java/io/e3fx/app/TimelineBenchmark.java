@@ -1,24 +1,24 @@
 package io.e3fx.app;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.cluster.timeline.TimelineChart;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
-import io.e3fx.app.cluster.timeline.TimelineChart;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.testkit.FreePorts;
 import io.e3fx.testkit.Writes;
 import java.lang.management.ManagementFactory;

@@ -2,11 +2,11 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.cluster.timeline.TimelineChart;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.cluster.timeline.TimelineChart;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
@@ -77,8 +77,10 @@ class TimelineWindowTest extends KitWindow {
                         && readout().contains("Write latency"));
 
         // A failover may be too quick for a gap; a lost quorum is not.
-        robot.interact(() ->
-                driver.workspace().members().actions().execute(new ClusterCommand.Isolate(successor, Duration.ofMinutes(5))));
+        robot.interact(() -> driver.workspace()
+                .members()
+                .actions()
+                .execute(new ClusterCommand.Isolate(successor, Duration.ofMinutes(5))));
         driver.advance(Duration.ofSeconds(10));
         driver.expect(
                 "the fault and a gap",

@@ -2,9 +2,9 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

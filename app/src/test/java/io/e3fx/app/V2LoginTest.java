@@ -2,14 +2,14 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.Queues;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.TestKit;

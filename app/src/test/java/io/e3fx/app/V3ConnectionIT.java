@@ -5,30 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
+import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.check.ConnectionCheck;
-import io.e3fx.app.session.connection.ConnectionFinding;
-import io.e3fx.app.session.Session;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.maintenance.Maintenance;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -125,7 +125,8 @@ class V3ConnectionIT {
         closeLater(proxy::destroyForcibly);
         etcdctlFlags.set(0, "--endpoints=" + address);
         etcdctl("put /a 1");
-        ConnectionSettings access = ConnectionSettings.of(Endpoint.parseList(address)).with(ApiVersion.V3);
+        ConnectionSettings access =
+                ConnectionSettings.of(Endpoint.parseList(address)).with(ApiVersion.V3);
 
         assertPassesTheCheck(access);
         open(access).start();
@@ -141,7 +142,8 @@ class V3ConnectionIT {
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
         proxy.acceptOnlyHttp2();
-        ConnectionSettings access = ConnectionSettings.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
+        ConnectionSettings access =
+                ConnectionSettings.of(Endpoint.parseList(proxy.url())).with(ApiVersion.V3);
 
         assertPassesTheCheck(access);
         open(access).start();

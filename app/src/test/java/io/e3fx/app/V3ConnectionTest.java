@@ -4,33 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.check.CheckResult;
-import io.e3fx.app.session.check.CheckStep;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.KubernetesGuard;
-import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.Queues;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.session.check.CheckResult;
+import io.e3fx.app.session.check.CheckStep;
+import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.keyspace.plan.OperationLimits;
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
@@ -62,7 +62,8 @@ class V3ConnectionTest {
     @Test
     void aLearnerAmongTheEndpointsIsSkipped() throws Exception {
         Endpoint voter = cluster.endpoints().getFirst();
-        ConnectionSettings access = ConnectionSettings.of(List.of(cluster.addLearner().endpoint(), voter))
+        ConnectionSettings access = ConnectionSettings.of(
+                        List.of(cluster.addLearner().endpoint(), voter))
                 .in(kit.environment())
                 .with(ApiVersion.V3);
         assertPassesTheCheck(access);

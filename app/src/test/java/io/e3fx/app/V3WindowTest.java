@@ -2,17 +2,17 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.events.SeenEvent;
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.cluster.maintenance.MaintenanceTool;
-import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;

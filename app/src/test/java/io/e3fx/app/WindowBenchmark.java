@@ -1,18 +1,18 @@
 package io.e3fx.app;
 
 import io.e3fx.app.keys.events.EventsTool;
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.Writes;

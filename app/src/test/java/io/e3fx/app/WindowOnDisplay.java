@@ -2,9 +2,9 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,7 +114,8 @@ class WindowOnDisplay {
         Label source = new Label("a file");
         driver.robot().interact(() -> showSource(source, file));
         drag(source, driver.label("/to"));
-        driver.awaitCluster("the file is imported as a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
+        driver.awaitCluster(
+                "the file is imported as a key", () -> read("/to/motd.txt").contains("\"value\":\"be kind\""));
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.e3fx.client;
 
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.Exchange;
-import io.e3fx.client.transport.RequestListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Exchange;
+import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.v2.Clients;
 import io.e3fx.client.v2.V2Client;
 import java.net.URI;
@@ -57,14 +57,16 @@ class ClientOptionsTest {
     void notifiesListenerOfEachAttempt() throws Exception {
         List<String> reported = new ArrayList<>();
         ClientOptions options = ClientOptions.defaults()
-                .withListener((method, url, body) -> reported.add(method + " " + url.getPath() + " " + body.orElse("-")));
+                .withListener(
+                        (method, url, body) -> reported.add(method + " " + url.getPath() + " " + body.orElse("-")));
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = new V2Client(List.of(Clients.unreachable(), member.endpoint()), options)) {
             client.set("/k", "v w");
             client.get("/k");
         }
 
-        assertThat(reported).containsExactly("PUT /v2/keys/k value=v+w", "PUT /v2/keys/k value=v+w", "GET /v2/keys/k -");
+        assertThat(reported)
+                .containsExactly("PUT /v2/keys/k value=v+w", "PUT /v2/keys/k value=v+w", "GET /v2/keys/k -");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.e3fx.client;
 
-import io.e3fx.client.transport.Scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.e3fx.client.FakeMember.RecordedRequest;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.Clients;
 import io.e3fx.client.v2.V2Client;
 import java.io.IOException;

@@ -158,7 +158,8 @@ public final class FakeMember implements AutoCloseable {
                 RecordedRequest head = new RecordedRequest(line, headers, "");
                 int length =
                         head.header("Content-Length").map(Integer::parseInt).orElse(0);
-                RecordedRequest request = new RecordedRequest(line, headers, new String(in.readNBytes(length), StandardCharsets.UTF_8));
+                RecordedRequest request =
+                        new RecordedRequest(line, headers, new String(in.readNBytes(length), StandardCharsets.UTF_8));
                 requests.add(request);
                 script.respond(request, socket.getOutputStream());
             }

@@ -1,15 +1,15 @@
 package io.e3fx.client;
 
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.transport.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -84,7 +84,8 @@ class WriteRuleTest {
         "HEAD, /v2/keys, true",
         "GET, /version, true"
     })
-    void readOnlyConnectionSendsRawRequestOnlyIfItIsARead(String method, String target, boolean isRead) throws Exception {
+    void readOnlyConnectionSendsRawRequestOnlyIfItIsARead(String method, String target, boolean isRead)
+            throws Exception {
         RawRequest request =
                 RawRequest.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
         try (V2Client client = new V2Client(endpoints, READ_ONLY)) {

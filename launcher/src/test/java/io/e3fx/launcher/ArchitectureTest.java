@@ -1,10 +1,8 @@
 package io.e3fx.launcher;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import io.e3fx.testkit.PackageTable;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -15,9 +13,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import io.e3fx.testkit.PackageTable;
 
 /** Enforces the dependency rules between this module's packages. */
-@AnalyzeClasses(packages = {"io.e3fx.launcher", "io.e3fx.client"}, importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"io.e3fx.launcher", "io.e3fx.client"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest
@@ -67,7 +68,12 @@ class ArchitectureTest {
             """);
 
     @ArchTest
-    static final ArchRule clientDoesNotDependOnTheLauncher = noClasses().that().resideInAPackage("io.e3fx.client..").should().dependOnClassesThat().resideInAPackage("io.e3fx.launcher..");
+    static final ArchRule clientDoesNotDependOnTheLauncher = noClasses()
+            .that()
+            .resideInAPackage("io.e3fx.client..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.e3fx.launcher..");
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
@@ -101,7 +107,13 @@ class ArchitectureTest {
             .resideInAPackage("io.e3fx.launcher.cli.etcdctl..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.e3fx.launcher.cli", "io.e3fx.launcher.cli.command", "io.e3fx.launcher.cli.cluster", "io.e3fx.launcher.cli.members", "io.e3fx.launcher.cli.diagnostics", "io.e3fx.launcher.cluster..");
+            .resideInAnyPackage(
+                    "io.e3fx.launcher.cli",
+                    "io.e3fx.launcher.cli.command",
+                    "io.e3fx.launcher.cli.cluster",
+                    "io.e3fx.launcher.cli.members",
+                    "io.e3fx.launcher.cli.diagnostics",
+                    "io.e3fx.launcher.cluster..");
 
     @ArchTest
     static final ArchRule onlyTheConsoleTouchesTheStandardStreams = ArchRuleDefinition.classes()

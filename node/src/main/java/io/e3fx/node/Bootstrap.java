@@ -52,8 +52,8 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                 .filter(member -> !member.id().equals(id))
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
-        Set<String> ownAddresses =
-                addresses(initialMembership.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
+        Set<String> ownAddresses = addresses(
+                initialMembership.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
         for (ClusterInfo info : fetch.apply(others, TIMEOUT)) {
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
                 checkIsNew(info, id);

@@ -2,11 +2,11 @@ package io.e3fx.node;
 
 import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ApiLimits;
+import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.server.ApiServer;
 import io.e3fx.node.api.http.server.ApiSettings;
 import io.e3fx.node.api.http.server.ApiSettings.Listener;
 import io.e3fx.node.api.http.server.ApiSettings.Protocols;
-import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.config.NodeConfig;
 import io.e3fx.node.config.NodeUrl;
 import io.e3fx.node.stats.Metrics;

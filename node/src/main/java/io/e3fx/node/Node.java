@@ -5,14 +5,14 @@ import io.e3fx.node.api.admin.AdminGuard;
 import io.e3fx.node.api.admin.AdminToken;
 import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.server.ApiServer;
-import io.e3fx.node.api.http.server.ApiSettings;
-import io.e3fx.node.api.http.auth.Bcrypt;
-import io.e3fx.node.api.http.auth.JsonWebTokens;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.RpcLimits;
-import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.api.http.auth.JsonWebTokens;
+import io.e3fx.node.api.http.rpc.Rpcs;
+import io.e3fx.node.api.http.server.ApiServer;
+import io.e3fx.node.api.http.server.ApiSettings;
 import io.e3fx.node.api.metrics.MetricsApi;
 import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
@@ -36,8 +36,8 @@ import io.e3fx.node.machine.Origin;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.raft.ForceNewCluster;
 import io.e3fx.node.raft.InitialSnapshot;
-import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.RaftConsensus;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.raft.settings.TerminationListener;
 import io.e3fx.node.stats.MemberCounters;
@@ -336,7 +336,8 @@ final class Node implements AutoCloseable {
             throws IOException {
         boolean isRemoved = folder.isRemoved()
                 || (!folder.isFirstStart()
-                        && peerRequests.isRemoved(settings.self(), settings.cluster(), folder.peers(), PEER_QUERY_TIMEOUT));
+                        && peerRequests.isRemoved(
+                                settings.self(), settings.cluster(), folder.peers(), PEER_QUERY_TIMEOUT));
         if (isRemoved) {
             folder.markRemoved();
             throw new RemovedException();
@@ -344,7 +345,8 @@ final class Node implements AutoCloseable {
     }
 
     /** Records the member's removal in the data directory before notifying the delegate. */
-    private record RemovalRecorder(DataFolder folder, TerminationListener terminationListener) implements TerminationListener {
+    private record RemovalRecorder(DataFolder folder, TerminationListener terminationListener)
+            implements TerminationListener {
         @Override
         public void failed(String what, Throwable cause) {
             terminationListener.failed(what + " (in " + folder.log() + ")", cause);

@@ -24,7 +24,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
-    private static final InitialMembers INITIAL_MEMBERS = new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
+    private static final InitialMembers INITIAL_MEMBERS =
+            new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
     private static final MemberId A = MemberId.initial(urls(1), "t");
     private static final MemberId NEW = new MemberId(7);
     private static final DataId DATA = new DataId(9);
@@ -112,10 +113,12 @@ class BootstrapTest {
         responses = List.of(
                 known(INITIAL_MEMBERS.membership(), 0),
                 known(
-                        done(INITIAL_MEMBERS.membership()
+                        done(INITIAL_MEMBERS
+                                .membership()
                                 .publish(MemberId.initial(urls(2), "t"), "b", urls(5), new DataId(3), 1)),
                         4));
-        assertThat(bootstrap.bootstrapNew(identity)).isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
+        assertThat(bootstrap.bootstrapNew(identity))
+                .isEqualTo(new DataFolder.BootstrapResult(identity, Optional.empty()));
         assertThat(requested).containsExactly(url(2));
     }
 

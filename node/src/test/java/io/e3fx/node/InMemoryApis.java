@@ -4,8 +4,8 @@ import io.e3fx.node.api.admin.AdminEndpoint;
 import io.e3fx.node.api.admin.AdminGuard;
 import io.e3fx.node.api.admin.AdminToken;
 import io.e3fx.node.api.http.Api;
-import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.metrics.MetricsApi;
 import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
@@ -45,7 +45,8 @@ public final class InMemoryApis {
         return hub;
     }
 
-    public List<Api> http(ServedMember member, V2Api.Availability offer, V2Limits limits, Optional<FaultInjection> faults) {
+    public List<Api> http(
+            ServedMember member, V2Api.Availability offer, V2Limits limits, Optional<FaultInjection> faults) {
         AdminToken token = new AdminToken(InMemoryNode.TOKEN);
         V2Api v2 = new V2Api(member, changes(member), hub, offer, limits, token::isPresentedBy);
         AdminGuard guard = new AdminGuard(token, v2::requireRootUser);

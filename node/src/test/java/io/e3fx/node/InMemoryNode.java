@@ -1,11 +1,11 @@
 package io.e3fx.node;
 
 import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.server.ApiServer;
-import io.e3fx.node.api.http.server.ApiSettings;
-import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.api.http.server.ApiServer;
+import io.e3fx.node.api.http.server.ApiSettings;
 import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
 import io.e3fx.node.api.v2.WatchHub;
@@ -110,12 +110,17 @@ public final class InMemoryNode implements AutoCloseable {
 
     public static InMemoryNode start(ApiSettings.Access access) throws IOException {
         ApiSettings usual = settings(0, Optional.empty());
-        return start(new ApiSettings(usual.listeners(), usual.advertisedClientUrls(), access), V2Api.Availability.SERVED);
+        return start(
+                new ApiSettings(usual.listeners(), usual.advertisedClientUrls(), access), V2Api.Availability.SERVED);
     }
 
     public static InMemoryNode start(ApiLimits limits, V2Limits v2Limits) throws IOException {
         return started(new InMemoryNode(
-                settings(0, Optional.empty()), V2Api.Availability.SERVED, limits, v2Limits, Optional.of(faultInjection())));
+                settings(0, Optional.empty()),
+                V2Api.Availability.SERVED,
+                limits,
+                v2Limits,
+                Optional.of(faultInjection())));
     }
 
     public static InMemoryNode startWithoutV2() throws IOException {

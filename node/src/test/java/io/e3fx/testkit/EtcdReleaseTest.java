@@ -2,8 +2,8 @@ package io.e3fx.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.V3Request;

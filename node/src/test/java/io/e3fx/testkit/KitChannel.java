@@ -1,10 +1,10 @@
 package io.e3fx.testkit;
 
+import io.e3fx.client.http.BodyStream;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NotSentException;
-import io.e3fx.client.http.BodyStream;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.grpc.InMemoryCall;
 import io.e3fx.node.api.http.server.InMemoryServer;

@@ -1,7 +1,7 @@
 package io.e3fx.testkit;
 
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;

@@ -1,9 +1,9 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.time.Duration;

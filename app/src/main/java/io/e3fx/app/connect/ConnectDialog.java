@@ -1,16 +1,16 @@
 package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.ssh.SshTunnels;
-import io.e3fx.icons.Icon;
-import io.e3fx.client.transport.Environment;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -1,14 +1,14 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.WriteCaution;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import java.io.File;
 import java.util.EnumMap;
 import java.util.Map;

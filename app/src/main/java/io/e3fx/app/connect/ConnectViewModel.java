@@ -1,13 +1,13 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.app.ssh.SshTunnels;
+import io.e3fx.app.ui.Background;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
@@ -39,7 +39,8 @@ public final class ConnectViewModel implements AutoCloseable {
     private final SshTunnels tunnels;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
-    private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private Subscription running = Subscription.EMPTY;
     private int run;
     private boolean usesSsh;
@@ -162,8 +163,9 @@ public final class ConnectViewModel implements AutoCloseable {
      * In the v3 API only root may list members. That is not worth a warning, since other users need only their keys.
      */
     private static boolean isWarning(CheckResult result, CheckResult.Step step) {
-        boolean isMemberListDenied = result.api().filter(api -> api == ApiVersion.V3).isPresent()
-                && step instanceof CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);
+        boolean isMemberListDenied =
+                result.api().filter(api -> api == ApiVersion.V3).isPresent()
+                        && step instanceof CheckResult.Step.Warned(var _, ConnectionFinding.NeedsUser _);
         return step instanceof CheckResult.Step.Warned && !isMemberListDenied;
     }
 

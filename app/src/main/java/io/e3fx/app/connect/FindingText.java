@@ -1,8 +1,8 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.ssh.SshFailure;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -35,7 +35,8 @@ final class FindingText {
             case ConnectionFinding.TlsServer f -> texts.get("check.tlsServer", f.address());
             case ConnectionFinding.Expired f ->
                 texts.get("check.expired", DAY.format(f.notBefore()), DAY.format(f.notAfter()), f.issuer());
-            case ConnectionFinding.HostnameMismatch f -> texts.get("check.otherName", f.host(), String.join(", ", f.names()));
+            case ConnectionFinding.HostnameMismatch f ->
+                texts.get("check.otherName", f.host(), String.join(", ", f.names()));
             case ConnectionFinding.Untrusted f -> texts.get("check.untrusted", f.issuer());
             case ConnectionFinding.EmptyIssuer _ -> texts.get("check.emptyIssuer");
             case ConnectionFinding.ClientCertificate _ -> texts.get("check.clientCertificate");

@@ -1,10 +1,10 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.app.ssh.SshPrompt;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.ssh.SshPrompt;
 import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.e3fx.app.console;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.copyas.CurlLine;
+import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.requests.RawRequests;
-import io.e3fx.app.copyas.CurlLine;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -178,7 +178,10 @@ public final class RequestRunDialog {
                 response.duration().toMillis(),
                 response.reply().endpoint()));
         String body = response.reply().body();
-        responseBody.setText(body.length() > MAX_SHOWN_CHARS ? body.substring(0, MAX_SHOWN_CHARS) + "\n" + texts.get("run.cut") : body);
+        responseBody.setText(
+                body.length() > MAX_SHOWN_CHARS
+                        ? body.substring(0, MAX_SHOWN_CHARS) + "\n" + texts.get("run.cut")
+                        : body);
         Nodes.show(responseBody, true);
         Dialogs.fit(dialog);
     }

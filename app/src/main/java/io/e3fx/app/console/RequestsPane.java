@@ -2,16 +2,16 @@ package io.e3fx.app.console;
 
 import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.copyas.RequestText;
+import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.ui.Columns;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.requests.LoggedRequest;
-import io.e3fx.app.copyas.RequestText;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.client.http.RawRequest;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -177,12 +177,14 @@ public final class RequestsPane extends BorderPane implements AutoCloseable {
     }
 
     private void copy(BiFunction<RequestText, RawRequest, String> format, String what) {
-        selected().ifPresent(request ->
-                actions.copy(format.apply(actions.text(request), request.request()), texts.get(what)));
+        selected()
+                .ifPresent(request ->
+                        actions.copy(format.apply(actions.text(request), request.request()), texts.get(what)));
     }
 
     private void copyEtcdctl() {
-        selected().flatMap(request -> actions.text(request).etcdctl(request.request()))
+        selected()
+                .flatMap(request -> actions.text(request).etcdctl(request.request()))
                 .ifPresent(line -> actions.copy(line, texts.get("copied.etcdctl")));
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.console;
 
+import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -8,10 +9,9 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RawRequests;
-import io.e3fx.app.copyas.RequestText;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.JournaledKeys;
-import io.e3fx.client.http.RawRequest;
 import java.util.List;
 
 /** The Requests pane of a cluster's page, and the dialog that sends a request. */

@@ -4,12 +4,12 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v3.KeyCalls;
 import java.util.Optional;
 

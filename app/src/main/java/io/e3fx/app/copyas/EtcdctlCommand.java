@@ -1,7 +1,7 @@
 package io.e3fx.app.copyas;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

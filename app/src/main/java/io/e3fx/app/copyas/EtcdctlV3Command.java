@@ -1,9 +1,9 @@
 package io.e3fx.app.copyas;
 
-import io.e3fx.json.JsonObject;
-import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cli.eject.Quoting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
-import io.e3fx.client.http.RawRequest;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

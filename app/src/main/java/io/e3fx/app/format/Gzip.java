@@ -1,7 +1,7 @@
 package io.e3fx.app.format;
 
-import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.syntax.Formats;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Optional;

@@ -21,7 +21,10 @@ public final class HexDump {
         for (int at = 0; at < end; at += BYTES_PER_LINE) {
             int to = Math.min(end, at + BYTES_PER_LINE);
             String line = format.formatHex(bytes, at, to);
-            out.append(offsets.toHexDigits(at)).append("  ").append(line).repeat(" ", 3 * BYTES_PER_LINE - line.length());
+            out.append(offsets.toHexDigits(at))
+                    .append("  ")
+                    .append(line)
+                    .repeat(" ", 3 * BYTES_PER_LINE - line.length());
             for (int offset = at; offset < to; offset++) {
                 out.append(letter(bytes[offset]));
             }

@@ -1,9 +1,9 @@
 package io.e3fx.app.format;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.client.Bytes;
 import java.util.Optional;
 
 /** A warning to show before a value is written. Immutable. */

@@ -1,11 +1,11 @@
 package io.e3fx.app.local;
 
 import io.e3fx.app.ui.Texts;
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.Quorum;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.Quorum;
 import java.util.Optional;
 
 /** Describes local cluster failures in the user's language. Immutable. */
@@ -24,9 +24,7 @@ public record ClusterTexts(Texts texts) {
     Optional<String> message(MemberLayout member, ProcessState.Failed failed) {
         if (failed.blocker().isPresent()) {
             return Optional.of(texts.get(
-                    "local.notStarted",
-                    member.name(),
-                    message(failed.blocker().get())));
+                    "local.notStarted", member.name(), message(failed.blocker().get())));
         }
         return failed.failureMessage().map(words -> texts.get("local.ended", member.name(), words, member.logFile()));
     }

@@ -1,15 +1,15 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.ui.Background;
 import io.e3fx.client.admin.MemberFault;
 import java.time.Duration;
 import java.time.Instant;

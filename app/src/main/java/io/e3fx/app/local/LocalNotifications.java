@@ -1,7 +1,7 @@
 package io.e3fx.app.local;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.ui.Texts;
 import java.util.function.BooleanSupplier;
 import javafx.util.Subscription;
 

@@ -1,19 +1,18 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
-import io.e3fx.app.cluster.members.InjectedFault;
-import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.logs.LogTail;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -52,8 +51,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final ExperimentsViewModel experiments;
     private final FxBatch<ClusterEvent> events;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.STOPPED);
-    private final ReadOnlyObjectWrapper<StartProgress> progress =
-            new ReadOnlyObjectWrapper<>(StartProgress.initial());
+    private final ReadOnlyObjectWrapper<StartProgress> progress = new ReadOnlyObjectWrapper<>(StartProgress.initial());
     private final ReadOnlyObjectWrapper<Optional<Failure>> failure = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Endpoint>> endpoints = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<Endpoint>> addresses = new ReadOnlyObjectWrapper<>(List.of());

@@ -36,7 +36,8 @@ public final class MemoryDialog extends RequestDialog {
     @Override
     protected void send() {
         try {
-            clusters.setMemory(cluster, memory.value(), problem -> problem.ifPresentOrElse(this::showError, this::close));
+            clusters.setMemory(
+                    cluster, memory.value(), problem -> problem.ifPresentOrElse(this::showError, this::close));
         } catch (IllegalArgumentException _) {
             showError(texts.get("clusterMemory.invalid"));
         }

@@ -1,7 +1,6 @@
 package io.e3fx.app.local;
 
 import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.ClusterHome;
 import java.util.Collection;
 import java.util.List;
 

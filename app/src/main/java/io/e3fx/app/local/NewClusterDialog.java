@@ -1,15 +1,14 @@
 package io.e3fx.app.local;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.app.connect.snapshot.LaterWritesBanner;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.connect.snapshot.LaterWritesBanner;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.snapshot.LaterWrites;

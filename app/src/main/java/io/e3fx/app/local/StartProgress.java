@@ -97,8 +97,9 @@ public record StartProgress(List<Step> steps) {
     /** Marks all running steps as failed. */
     public StartProgress failed() {
         return new StartProgress(steps.stream()
-                .map(step ->
-                        step.state() == State.IN_PROGRESS ? new Step(step.subject(), State.FAILED, step.details()) : step)
+                .map(step -> step.state() == State.IN_PROGRESS
+                        ? new Step(step.subject(), State.FAILED, step.details())
+                        : step)
                 .toList());
     }
 

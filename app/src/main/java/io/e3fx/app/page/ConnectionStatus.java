@@ -3,10 +3,10 @@ package io.e3fx.app.page;
 import io.e3fx.app.keys.tree.Freshness;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.client.ClusterIdentity.Rollback;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RolledBackException;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.keys.editor.EditState;
-import io.e3fx.app.format.ByteEncoding;
 import io.e3fx.app.copyas.ApiRequests;
 import io.e3fx.app.copyas.RequestText.Program;
+import io.e3fx.app.format.ByteEncoding;
+import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.http.RawRequest;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;

@@ -2,10 +2,10 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.TtlRequests;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.TtlRequests;
 import javafx.stage.Window;
 
 /** Warns that changing a TTL detaches a key from its lease. */

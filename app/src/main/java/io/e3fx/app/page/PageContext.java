@@ -1,9 +1,9 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.transport.Environment;

@@ -1,16 +1,16 @@
 package io.e3fx.app.page;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.ConfirmDialog;
-import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.session.KubernetesGuard;
-import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.TtlRequests;
+import io.e3fx.app.session.connection.ConnectionWriteRule;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.TtlRequests;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;

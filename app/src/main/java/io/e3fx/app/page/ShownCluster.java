@@ -1,15 +1,15 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.copyas.ApiRequests;
+import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.app.copyas.ApiRequests;
-import io.e3fx.app.copyas.RequestText;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;

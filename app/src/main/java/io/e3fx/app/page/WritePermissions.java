@@ -1,8 +1,8 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
-import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.client.Key;
 import io.e3fx.client.auth.WritableKeys;
 import java.util.HashMap;

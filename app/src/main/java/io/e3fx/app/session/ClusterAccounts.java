@@ -3,14 +3,14 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FirstChild;
-import io.e3fx.client.auth.AccountAccess;
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.WritableKeys;
+import io.e3fx.client.cluster.ClusterClient;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,10 +3,10 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,8 @@ public final class ClusterLeases {
         List<Long> ids = polls.ids();
         Queue<EtcdException> failures = new ConcurrentLinkedQueue<>();
         List<Optional<Lease>> leases;
-        try (ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_READS, scheduler.threads("lease-read"))) {
+        try (ExecutorService threads =
+                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, scheduler.threads("lease-read"))) {
             leases = FanOut.poll(threads, ids.stream().limit(MAX_LISTED).toList(), id -> {
                 try {
                     return polls.read(id);

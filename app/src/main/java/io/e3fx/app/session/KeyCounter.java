@@ -1,12 +1,12 @@
 package io.e3fx.app.session;
 
 import io.e3fx.app.session.connection.Polling;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.KeyCount;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -3,19 +3,19 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RequestLog;
-import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumMap;
@@ -102,7 +102,8 @@ public final class Keyspaces implements AutoCloseable {
     private synchronized void startCounting(ApiVersion api, Opened trigger) {
         Thread running = counters.get(api);
         if (!isClosed && !disabled.contains(api) && (running == null || !running.isAlive())) {
-            ConnectionSettings access = opened.getOrDefault(api, trigger).session.access();
+            ConnectionSettings access =
+                    opened.getOrDefault(api, trigger).session.access();
             counters.put(api, access.scheduler().start("key-count-" + api, () -> count(access.with(api))));
         }
     }

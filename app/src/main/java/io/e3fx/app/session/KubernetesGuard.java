@@ -1,17 +1,17 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v3.ValueSample;
 import io.e3fx.client.v3.ValueSample.Outcome;
 import java.util.ArrayList;

@@ -10,10 +10,10 @@ import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.usage.Space;
 import java.time.Duration;
@@ -57,7 +57,8 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     synchronized void refresh(ObservedCluster cluster) {
         if (!cluster.members().isEmpty()) {
             probes.keySet()
-                    .retainAll(cluster.members().stream().map(ObservedMember::id).toList());
+                    .retainAll(
+                            cluster.members().stream().map(ObservedMember::id).toList());
         }
         for (ObservedMember member : cluster.members()) {
             boolean isDown = !member.observedState().isUp();

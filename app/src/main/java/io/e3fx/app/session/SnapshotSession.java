@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
@@ -7,10 +8,9 @@ import io.e3fx.app.session.history.EtcdRevisions;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.members.WatchUpdate;
-import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.transport.Environment;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.snapshot.SnapshotFile;

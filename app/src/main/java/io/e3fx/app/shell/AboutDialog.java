@@ -1,11 +1,11 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Objects;

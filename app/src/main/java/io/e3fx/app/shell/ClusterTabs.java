@@ -1,13 +1,13 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.workspace.ClusterPages;
-import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.SnapshotSummary;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.workspace.ClusterPages;
+import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;

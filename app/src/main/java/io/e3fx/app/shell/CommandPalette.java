@@ -1,16 +1,16 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.keys.search.PathNames;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.PaletteAction;
-import io.e3fx.app.keys.search.PathNames;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.client.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

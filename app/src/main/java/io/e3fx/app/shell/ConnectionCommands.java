@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.connect.ConnectDialog;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
@@ -13,6 +12,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.SshFailure;
 import io.e3fx.app.ssh.SshTunnels;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -43,7 +43,10 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * @param show opens a cluster in a tab
      */
     ConnectionCommands(
-            PageHost host, SettingsStore settingsStore, PageContext context, BiConsumer<ConnectionSettings, Connection> show) {
+            PageHost host,
+            SettingsStore settingsStore,
+            PageContext context,
+            BiConsumer<ConnectionSettings, Connection> show) {
         this.host = host;
         this.settingsStore = settingsStore;
         this.context = context;
@@ -121,7 +124,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     @Override
     public void delete(Connection connection) {
         List<Connection> before = all();
-        settingsStore.connectionsProperty()
+        settingsStore
+                .connectionsProperty()
                 .set(before.stream().filter(each -> !each.equals(connection)).toList());
         host.offer(
                 text("connection.deleted", connection.name()),
@@ -155,14 +159,18 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                             try {
                                 return new Imported(ConnectionsJson.parse(UserFiles.text(file)), "");
                             } catch (InvalidFileException invalidFile) {
-                                return new Imported(List.of(), text("file.fault." + invalidFile.fault(), invalidFile.arguments()));
+                                return new Imported(
+                                        List.of(), text("file.fault." + invalidFile.fault(), invalidFile.arguments()));
                             }
                         },
                         imported -> {
                             if (imported.problem().isEmpty()) {
-                                settingsStore.connectionsProperty().set(Connections.join(all(), imported.connections()));
+                                settingsStore
+                                        .connectionsProperty()
+                                        .set(Connections.join(all(), imported.connections()));
                                 host.toast(text(
-                                        "connections.taken", imported.connections().size()));
+                                        "connections.taken",
+                                        imported.connections().size()));
                             } else {
                                 host.warn(text("connections.notTaken", file, imported.problem()));
                             }

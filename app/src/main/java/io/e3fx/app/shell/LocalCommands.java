@@ -1,18 +1,18 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.workspace.Workspace;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.ConfirmDialog;
-import io.e3fx.app.ui.Texts;
+import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryDialog;
 import io.e3fx.app.local.NewClusterDialog;
-import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.PageHost;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.icons.Icon;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,20 +1,13 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.settings.PreferencesDialog;
-import io.e3fx.app.shell.settings.SettingsStore;
-import io.e3fx.app.shell.settings.Theme;
-import io.e3fx.app.shell.workspace.ClusterPages;
-import io.e3fx.app.shell.workspace.PagesHost;
-import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Ticker;
+import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
+import io.e3fx.app.connect.snapshot.SnapshotDrop;
 import io.e3fx.app.local.KeepRunningItem;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalNotifications;
 import io.e3fx.app.local.LocalViewModel;
-import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Notice;
@@ -23,12 +16,19 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
-import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
-import io.e3fx.app.connect.snapshot.SnapshotDrop;
-import io.e3fx.icons.AppIcon;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.shell.settings.PreferencesDialog;
+import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.shell.settings.Theme;
+import io.e3fx.app.shell.workspace.ClusterPages;
+import io.e3fx.app.shell.workspace.PagesHost;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.icons.AppIcon;
+import io.e3fx.icons.Icon;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +75,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Builds the window in the stage; {@link #show()} shows it. */
-    public MainWindow(Stage stage, LocalClusters clusters, Theme theme, SettingsStore settingsStore, PageContext context) {
+    public MainWindow(
+            Stage stage, LocalClusters clusters, Theme theme, SettingsStore settingsStore, PageContext context) {
         this.stage = stage;
         this.toasts = new Toasts(context.clock());
         this.clusters = clusters;
@@ -131,7 +132,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.install(
                 cluster, this, () -> tabs.isWelcome() && welcome.shows(cluster), context.texts())));
-        clusters.onEach(cluster -> subscriptions.add(cluster.keepRunningWhen(settingsStore.keepsClustersRunningProperty())));
+        clusters.onEach(
+                cluster -> subscriptions.add(cluster.keepRunningWhen(settingsStore.keepsClustersRunningProperty())));
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
             workspace().ifPresent(Workspace::recover);
             showStatus();
@@ -160,7 +162,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             public void show(String title, List<Endpoint> endpoints, MemberActions actions) {
                 openLocal(
                         title,
-                        ConnectionSettings.of(endpoints).in(context.environment()).withSeparator(settingsStore.separator()),
+                        ConnectionSettings.of(endpoints)
+                                .in(context.environment())
+                                .withSeparator(settingsStore.separator()),
                         actions);
             }
 
@@ -217,10 +221,11 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private OpenSnapshotDialog snapshotDialog() {
-        return new OpenSnapshotDialog(stage, settingsStore.separator(), context.background(), context.texts(), snapshot -> {
-            tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, settingsStore, context, this));
-            focusPage();
-        });
+        return new OpenSnapshotDialog(
+                stage, settingsStore.separator(), context.background(), context.texts(), snapshot -> {
+                    tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, settingsStore, context, this));
+                    focusPage();
+                });
     }
 
     @Override

@@ -1,13 +1,13 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.AppCommand.Place;
+import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.MenuItems;
 import io.e3fx.app.shell.workspace.Tools;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.AppCommand.Place;
-import io.e3fx.app.page.CommandTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,8 +67,8 @@ final class MenuModel {
         pageCommands.subscribe(offered -> {
             items.forEach((command, item) -> {
                 boolean isPageCommand = command.needsCluster() && !command.equals(AppCommand.CLOSE_TAB);
-                item.setVisible(
-                        !isPageCommand || offered.map(all -> all.contains(command)).orElse(true));
+                item.setVisible(!isPageCommand
+                        || offered.map(all -> all.contains(command)).orElse(true));
             });
             bar.getMenus().forEach(MenuModel::tidy);
         });

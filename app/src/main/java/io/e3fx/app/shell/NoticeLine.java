@@ -1,9 +1,9 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.util.LinkedHashMap;
 import java.util.Map;

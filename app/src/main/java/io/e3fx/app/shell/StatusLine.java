@@ -1,11 +1,11 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.workspace.Workspace;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;

@@ -5,10 +5,6 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
-import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.local.LocalCard;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalClustersView;
@@ -17,11 +13,15 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -232,7 +232,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         VBox space = new VBox();
         VBox.setVgrow(space, Priority.ALWAYS);
         Button options = Nodes.button(
-                Icon.SETTINGS, texts.get("connect.options"), () -> connecting.showOptions(address.getText()), "large-button");
+                Icon.SETTINGS,
+                texts.get("connect.options"),
+                () -> connecting.showOptions(address.getText()),
+                "large-button");
         options.setId("connect-options");
         FlowPane buttons = new FlowPane(connect, options);
         buttons.getStyleClass().add("choice-buttons");
@@ -249,7 +252,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         try {
             var _ = Endpoint.parseList(text);
         } catch (IllegalArgumentException invalid) {
-            problem.display(Banner.Tone.DANGER, context.texts().get("connect.wrong"), String.valueOf(invalid.getMessage()));
+            problem.display(
+                    Banner.Tone.DANGER, context.texts().get("connect.wrong"), String.valueOf(invalid.getMessage()));
             return;
         }
         problem.hide();

@@ -1,7 +1,7 @@
 package io.e3fx.app.ui;
 
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
 import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package io.e3fx.app.v2;
 
-import io.e3fx.keyspace.task.Messages;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.keyspace.task.Messages;
 import java.util.Optional;
 
 /**

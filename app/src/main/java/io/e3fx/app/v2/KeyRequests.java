@@ -1,12 +1,12 @@
 package io.e3fx.app.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v2.DirectoryWrite;
 
 /** The v2 requests for operations on keys, to be shown by the app as commands. Stateless. */

@@ -1,7 +1,7 @@
 package io.e3fx.app.v2;
 
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.v2.DirectoryWrite;

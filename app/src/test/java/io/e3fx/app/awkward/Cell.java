@@ -3,10 +3,10 @@ package io.e3fx.app.awkward;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.awkward.FlatKeys.Entry;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.Session;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -58,8 +58,8 @@ final class Cell implements AutoCloseable {
         this.folder = folder;
         fixture = kind.start(kit);
         twinAtStart = twinStore();
-        ConnectionSettings access =
-                new ConnectionSettings(fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
+        ConnectionSettings access = new ConnectionSettings(
+                fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
         session = new Session(access.with(ApiVersion.V3).in(kit.environment()), _ -> {}, view::set, _ -> {});
         // No row uses the metrics that a session prefetches, and rendering them for every cell is slow.
         cluster()

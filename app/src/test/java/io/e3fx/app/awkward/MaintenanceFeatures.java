@@ -3,11 +3,11 @@ package io.e3fx.app.awkward;
 import static io.e3fx.app.awkward.ReportedFailure.require;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.maintenance.MaintenanceMembers;
 import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;

@@ -2,9 +2,6 @@ package io.e3fx.app.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.check.CheckStep;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
@@ -12,8 +9,11 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshPrompt;
 import io.e3fx.app.ssh.SshTunnels;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;

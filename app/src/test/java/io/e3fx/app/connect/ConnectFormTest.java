@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

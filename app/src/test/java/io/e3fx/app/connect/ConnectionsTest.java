@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.formats.UserFiles;
-import io.e3fx.client.tls.TlsFiles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +107,8 @@ class ConnectionsTest {
         assertThatThrownBy(() -> ConnectionsJson.parse(text))
                 .isInstanceOfSatisfying(InvalidFileException.class, invalidFile -> {
                     assertThat(invalidFile.fault()).isEqualTo(fault);
-                    assertThat(Arrays.copyOf(invalidFile.arguments(), facts.length)).isEqualTo(facts);
+                    assertThat(Arrays.copyOf(invalidFile.arguments(), facts.length))
+                            .isEqualTo(facts);
                 });
     }
 

@@ -3,8 +3,8 @@ package io.e3fx.app.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.requests.LoggedRequest;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

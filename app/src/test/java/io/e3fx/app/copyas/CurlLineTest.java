@@ -8,12 +8,12 @@ import io.e3fx.app.copyas.CurlLine.Result;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +143,8 @@ class CurlLineTest {
     void rejectsUnsupportedCommandWithReason(String line, Reason reason) {
         assertThat(CurlLine.parse(line))
                 .isInstanceOfSatisfying(
-                        Result.Invalid.class, wrong -> assertThat(wrong.reason()).isEqualTo(reason));
+                        Result.Invalid.class,
+                        wrong -> assertThat(wrong.reason()).isEqualTo(reason));
     }
 
     @Test

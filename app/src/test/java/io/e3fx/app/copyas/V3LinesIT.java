@@ -7,25 +7,25 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.SharedMembers;
 import io.e3fx.app.SharedMembers.Kind;
+import io.e3fx.app.copyas.RequestText.Program;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.requests.LoggedRequest;
-import io.e3fx.app.session.Session;
-import io.e3fx.app.copyas.RequestText.Program;
-import io.e3fx.launcher.cli.eject.Quoting;
-import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -172,7 +172,8 @@ class V3LinesIT {
     void loggedRequestsCanBeRepeatedAndCopied(Kind kind) throws Exception {
         start(kind);
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
-        ConnectionSettings access = ConnectionSettings.of(List.of(text.endpoint())).with(ApiVersion.V3);
+        ConnectionSettings access =
+                ConnectionSettings.of(List.of(text.endpoint())).with(ApiVersion.V3);
         try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add)) {
             assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                     .isInstanceOf(WriteOutcome.Applied.class);

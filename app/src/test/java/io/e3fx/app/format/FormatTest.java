@@ -2,11 +2,11 @@ package io.e3fx.app.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.keyspace.syntax.Reformatted;
-import io.e3fx.client.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.logs.LogTail;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

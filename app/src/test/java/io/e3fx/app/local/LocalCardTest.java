@@ -2,11 +2,11 @@ package io.e3fx.app.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.shell.settings.Settings;
-import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;

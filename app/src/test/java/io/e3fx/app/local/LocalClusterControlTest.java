@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalClusterControlTest {
 
     @Test
-    void reportsLocalizedErrorWhenClusterCannotBeOpened(@TempDir Path folder)
-            throws IOException {
+    void reportsLocalizedErrorWhenClusterCannotBeOpened(@TempDir Path folder) throws IOException {
         Path file = Files.createFile(folder.resolve("clusters"));
         Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.SIMPLIFIED_CHINESE));
         LocalClusterControl control = new LocalClusterControl(file.resolve("default"), new ClusterTexts(chinese));

@@ -20,7 +20,8 @@ class StartProgressTest {
         assertThat(states(progress)).containsExactly(State.DONE, State.IN_PROGRESS, State.IN_PROGRESS, State.WAITING);
         Endpoint endpoint = Endpoint.parse("127.0.0.1:22379");
         progress = progress.after(new ClusterEvent.Listening("etcd2", endpoint));
-        assertThat(states(progress)).containsExactly(State.DONE, State.IN_PROGRESS, State.IN_PROGRESS, State.IN_PROGRESS);
+        assertThat(states(progress))
+                .containsExactly(State.DONE, State.IN_PROGRESS, State.IN_PROGRESS, State.IN_PROGRESS);
         assertThat(progress.steps().get(2).details()).isEqualTo(endpoint.toString());
         progress = progress.after(new ClusterEvent.Ready("etcd2", endpoint));
         assertThat(states(progress)).containsExactly(State.DONE, State.IN_PROGRESS, State.DONE, State.IN_PROGRESS);

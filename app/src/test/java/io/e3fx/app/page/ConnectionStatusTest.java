@@ -6,8 +6,8 @@ import io.e3fx.app.keys.tree.Freshness;
 import io.e3fx.app.page.ConnectionStatus.State;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.client.ClientException;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -1,15 +1,15 @@
 package io.e3fx.app.session;
 
+import io.e3fx.client.EtcdError;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdError;
-import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.auth.Permission;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.e3fx.app.session;
 
 import io.e3fx.client.Attempt;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.lease.Lease;
-import io.e3fx.client.lease.LeaseAccess;
-import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

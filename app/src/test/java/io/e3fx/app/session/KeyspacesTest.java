@@ -1,21 +1,21 @@
 package io.e3fx.app.session;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RequestLog;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
-import io.e3fx.client.auth.Permission;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.testkit.MemberFlags;

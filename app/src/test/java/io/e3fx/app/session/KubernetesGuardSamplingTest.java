@@ -1,22 +1,22 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.requests.RawRequests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.KubernetesGuard.State;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.lang.reflect.Method;

@@ -1,22 +1,22 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.MemberRoute;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.members.TwinCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.MemberRoute;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;

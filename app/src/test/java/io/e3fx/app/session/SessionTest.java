@@ -1,5 +1,7 @@
 package io.e3fx.app.session;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.AddressMap;
@@ -10,20 +12,18 @@ import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -51,8 +51,8 @@ class SessionTest {
     private final V2Client other = new V2Client(cluster.endpoints(), kit.options());
 
     @AutoClose
-    private final Session session =
-            new Session(ConnectionSettings.of(cluster.endpoints()).in(kit.environment()), updates::add, _ -> {}, _ -> {});
+    private final Session session = new Session(
+            ConnectionSettings.of(cluster.endpoints()).in(kit.environment()), updates::add, _ -> {}, _ -> {});
 
     @Test
     void reloadsOnConnectAndThenReportsEachChange() throws Exception {

@@ -1,14 +1,13 @@
 package io.e3fx.app.session;
 
-import io.e3fx.app.session.connection.FailureMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
@@ -16,6 +15,7 @@ import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.SentRequest;

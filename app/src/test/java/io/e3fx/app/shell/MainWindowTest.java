@@ -1,22 +1,22 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.shell.settings.Settings;
-import io.e3fx.app.shell.settings.SettingsFile;
-import io.e3fx.app.shell.settings.SettingsStore;
-import io.e3fx.app.shell.settings.Theme;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.keys.editor.Drafts;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.FakeControl;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.SettingsFile;
+import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.shell.settings.Theme;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.testkit.TestKit;

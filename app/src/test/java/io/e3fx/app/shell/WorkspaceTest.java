@@ -1,5 +1,22 @@
 package io.e3fx.app.shell;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.Drawer;
+import io.e3fx.app.page.Notice;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.Session;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
 import io.e3fx.app.shell.settings.SettingsStore;
@@ -7,26 +24,9 @@ import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.PagesHost;
 import io.e3fx.app.shell.workspace.Workspace;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
-
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.cluster.members.MemberActions;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.Drawer;
-import io.e3fx.app.page.Notice;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.KeyCounts;
-import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.app.session.Session;
-import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
@@ -90,8 +90,8 @@ class WorkspaceTest {
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
-        workspace =
-                new Workspace(cluster, new SimpleObjectProperty<>(both), settingsStore(context), context, new StubHost(stage));
+        workspace = new Workspace(
+                cluster, new SimpleObjectProperty<>(both), settingsStore(context), context, new StubHost(stage));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
     }

@@ -2,9 +2,13 @@ package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -12,10 +16,6 @@ import io.e3fx.keyspace.plan.Planner.Scope;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.keyspace.task.Job;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.task.Job;
 
 /** Journals and undoes writes as the app does, for tests in other packages. */
 public final class JournalDriver {

@@ -4,21 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.keyspace.task.Job;
-import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.TaskFailure;
-import io.e3fx.keyspace.task.TaskLabel;
-import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.task.UndoRejection;
-import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
@@ -26,9 +20,15 @@ import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.DirectoryWrite;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.VirtualScheduler;
@@ -279,9 +279,11 @@ class JournaledKeysTest {
         }
         keys.write(new Write.DeletePrefix(Key.of("/d")));
         assertThat(cluster.paths()).isEmpty();
-        assertThat(keys.isUndoable(keys.journalHolder().journal().entries().getLast().number()))
+        assertThat(keys.isUndoable(
+                        keys.journalHolder().journal().entries().getLast().number()))
                 .isFalse();
-        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.TOO_LARGE));
+        assertThat(undo().failures())
+                .containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.TOO_LARGE));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
-import io.e3fx.client.kv.KeyAccess;
 import java.util.List;
 import java.util.function.Function;
 

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
@@ -15,7 +16,6 @@ import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
-import io.e3fx.client.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -5,6 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SnapshotSession;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -25,16 +35,6 @@ import io.e3fx.keyspace.undo.ModelCluster.Entry;
 import io.e3fx.keyspace.undo.ModelOracle.Edit;
 import io.e3fx.keyspace.undo.ModelOracle.Verdict;
 import io.e3fx.keyspace.undo.ModelPlans.User;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
-import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -244,8 +244,8 @@ final class ModelRun {
             case 11 -> save(key, shown);
             default -> setTtl(key, shown);
         };
-        JournaledKeys together =
-                journaled(user.session(), keys.journalHolder()).asOneEntry(new TaskLabel(Activity.MOVE, operation.name()));
+        JournaledKeys together = journaled(user.session(), keys.journalHolder())
+                .asOneEntry(new TaskLabel(Activity.MOVE, operation.name()));
         Verdict verdict = execute(operation, together, revision);
         for (List<Edit> group : verdict.left()) {
             if (needsForbiddenLease(group, user, revision)) {
@@ -300,8 +300,10 @@ final class ModelRun {
 
     /** Runs an operation with an injected fault and a concurrent writer, and compares its report with the cluster. */
     private Verdict execute(ModelOperation operation, KeyAccess access, long previewRevision) {
-        List<String> involved =
-                operation.requested().stream().flatMap(List::stream).map(Edit::key).toList();
+        List<String> involved = operation.requested().stream()
+                .flatMap(List::stream)
+                .map(Edit::key)
+                .toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
         // etcd cannot guard a create against a key that was created and deleted again, so a delayed create would be
         // applied after the delete.

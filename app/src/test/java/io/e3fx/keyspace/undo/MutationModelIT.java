@@ -5,22 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.Session;
-import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -107,8 +107,8 @@ abstract class MutationModelIT {
     private static void importRejectsUndoubledQuotes(Session session, Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("quotes.csv"), "key,value\ndb,\"{\"host\":\"db1\"}\"\n");
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
-        assertThatThrownBy(() ->
-                        plans.planner().compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.SOURCE_ONLY))
+        assertThatThrownBy(() -> plans.planner()
+                        .compareFile(file, new KeyNaming(false, Key.SLASH), "/csv", Planner.Scope.SOURCE_ONLY))
                 .isInstanceOf(InvalidFileException.class);
     }
 

@@ -4,11 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.history.Deletion;
 import io.e3fx.app.session.requests.RawRequests;
-import io.e3fx.app.session.Session;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -25,20 +39,6 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.v3.V3Client;
-import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
@@ -259,7 +259,8 @@ abstract class V3WritesScenarios {
         put("/a/one", "1");
         put("/a/sub/two", "2");
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).failures()).isEmpty();
-        assertThat(keys.isUndoable(keys.journalHolder().journal().entries().getLast().number()))
+        assertThat(keys.isUndoable(
+                        keys.journalHolder().journal().entries().getLast().number()))
                 .isTrue();
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();

@@ -1,10 +1,10 @@
 package io.e3fx.client;
 
+import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
-import io.e3fx.client.tls.TlsFiles;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 

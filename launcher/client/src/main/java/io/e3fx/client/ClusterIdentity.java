@@ -106,7 +106,8 @@ public final class ClusterIdentity {
      * @param minIndex the minimum acceptable index; 0 if the response may be stale
      * @throws OtherClusterException if the member belongs to another cluster or has been rolled back
      */
-    public synchronized void recordResponse(Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
+    public synchronized void recordResponse(
+            Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
             throws OtherClusterException {
         if (reportedId.isPresent() && id.isPresent() && !reportedId.equals(id)) {
             throw new OtherClusterException("cluster ID mismatch: got " + reportedId.get() + ", expected " + id.get());

@@ -1,8 +1,8 @@
 package io.e3fx.client;
 
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.NotSentException;
-import io.e3fx.client.EtcdException.Reason;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;

@@ -1,7 +1,7 @@
 package io.e3fx.client;
 
-import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

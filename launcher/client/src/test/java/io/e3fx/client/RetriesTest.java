@@ -1,11 +1,11 @@
 package io.e3fx.client;
 
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.Scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

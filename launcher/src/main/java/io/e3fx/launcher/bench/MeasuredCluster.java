@@ -2,11 +2,11 @@ package io.e3fx.launcher.bench;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.e3fx.launcher.bench;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.e3fx.launcher.bench.V3Connection.Calls;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.bench.V3Connection.Calls;
 import io.e3fx.messages.Compare;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.LeaseGrantRequest;

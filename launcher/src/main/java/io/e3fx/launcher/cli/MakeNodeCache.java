@@ -1,12 +1,12 @@
 package io.e3fx.launcher.cli;
 
-import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.bench.Training;
+import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.NodeCache;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,16 +3,15 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import java.util.HashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +90,8 @@ public record ClusterHome(Path root) {
             return List.of();
         }
         try (Stream<Path> folders = Files.list(clusters)) {
-            return folders.filter(folder -> ClusterName.isValid(folder.getFileName().toString()))
+            return folders.filter(
+                            folder -> ClusterName.isValid(folder.getFileName().toString()))
                     .map(KnownCluster::new)
                     .filter(KnownCluster::exists)
                     .sorted(Comparator.comparing(KnownCluster::name))

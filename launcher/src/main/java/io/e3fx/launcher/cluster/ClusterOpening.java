@@ -19,11 +19,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -81,8 +77,7 @@ record ClusterOpening(
      */
     static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
         return locked(folder, (files, lock) -> {
-            ClusterRecord stored =
-                    files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+            ClusterRecord stored = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
             return reopen(files, lock, stored, starting);
         });
     }
@@ -121,25 +116,23 @@ record ClusterOpening(
         Optional<ClusterRecord> stored = files.record();
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
             requireCompatible(stored.get(), spec);
-            ClusterRecord cluster =
-                    stored.get().with(stored.get().settings().changedBy(spec));
+            ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
             if (!cluster.equals(stored.get())) {
                 files.save(cluster);
             }
             return reopen(files, lock, cluster, cluster.ports().keySet());
         }
         ClusterRecord wanted = spec.initialRecord(stored);
-        ClusterSettings settings = stored
-                .map(ClusterRecord::settings)
-                .orElse(ClusterSettings.NONE)
-                .changedBy(spec);
+        ClusterSettings settings =
+                stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
         if (spec.from().isPresent()) {
             settings = settings.withMemory(
                     spec.from().get().check(settings.memory(), wanted.members().size()));
         }
         // No other process may choose ports until these are recorded.
         try (ClustersLock _ = ClustersLock.take(files.clusters())) {
-            PortPlan plan = PortPlan.bootstrapping(wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
+            PortPlan plan = PortPlan.bootstrapping(
+                    wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
             Files.deleteIfExists(files.initialSnapshot());
             if (spec.from().isPresent()) {
@@ -211,8 +204,10 @@ record ClusterOpening(
     }
 
     static ClusterException unusable(Path folder, IOException e) {
-        String remedy = DiskSpaceWait.mentionsFullDisk(ClusterException.reason(e)) ? "; free disk space and try again" : "";
-        return new ClusterException(ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
+        String remedy =
+                DiskSpaceWait.mentionsFullDisk(ClusterException.reason(e)) ? "; free disk space and try again" : "";
+        return new ClusterException(
+                ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
     }
 
     private static Map<String, ProcessHandle> find(ClusterRecord stored, ProcessTable runs) {

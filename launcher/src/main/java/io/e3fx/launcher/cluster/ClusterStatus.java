@@ -14,7 +14,8 @@ import java.util.OptionalLong;
  * @param ownerPid the PID of the owner process, if known
  * @param members in the order in which they were added
  */
-public record ClusterStatus(ClusterLayout layout, Ownership ownership, OptionalLong ownerPid, List<ObservedMember> members) {
+public record ClusterStatus(
+        ClusterLayout layout, Ownership ownership, OptionalLong ownerPid, List<ObservedMember> members) {
 
     /** Whether a cluster has an owner process, which determines the lifetime of its members. */
     public enum Ownership {

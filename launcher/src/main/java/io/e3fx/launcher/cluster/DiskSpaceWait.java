@@ -95,7 +95,8 @@ final class DiskSpaceWait {
 
     private static boolean isCausedByFullDisk(ClusterEvent.Died died, long usableBytes) {
         return !died.exitCode().equals(KILLED)
-                && (usableBytes <= ENOUGH_BYTES || died.lastLogLines().stream().anyMatch(DiskSpaceWait::mentionsFullDisk));
+                && (usableBytes <= ENOUGH_BYTES
+                        || died.lastLogLines().stream().anyMatch(DiskSpaceWait::mentionsFullDisk));
     }
 
     static boolean mentionsFullDisk(String message) {

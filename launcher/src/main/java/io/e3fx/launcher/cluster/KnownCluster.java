@@ -1,5 +1,9 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
@@ -18,10 +22,6 @@ import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
-import io.e3fx.files.Folders;
-import io.e3fx.client.ClientLimits;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.admin.SpaceQuota;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -143,7 +143,8 @@ public final class KnownCluster {
             }
             return response.get();
         }
-        if (command instanceof ClusterCommand.Down && (files.isDetached() || readStatus().isRunning())) {
+        if (command instanceof ClusterCommand.Down
+                && (files.isDetached() || readStatus().isRunning())) {
             return stopWithoutOwner();
         }
         if (!files.isDetached()) {

@@ -1,5 +1,10 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.OwnerPort;
@@ -13,11 +18,6 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Quorum;
-import io.e3fx.client.ClientLimits;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.cluster.MemberPoller;
-import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.admin.AdminClient;
@@ -11,6 +8,9 @@ import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

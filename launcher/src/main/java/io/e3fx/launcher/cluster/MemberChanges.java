@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
@@ -9,13 +10,12 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.ClusterRejection;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Entry;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -141,8 +141,8 @@ final class MemberChanges {
     private void register(String name) throws ClusterException, InterruptedException {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.take(OtherClusterPorts.clusters(folder))) {
-            PortPlan plan =
-                    PortPlan.joining(cluster.record(), name, ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
+            PortPlan plan = PortPlan.joining(
+                    cluster.record(), name, ClusterHome.portsOfOtherClusters(folder), PortProbe.ofLoopback());
             plan.shifts().forEach(cluster::emit);
             MemberPorts ports = plan.ports().firstEntry().getValue();
             cluster.put(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));

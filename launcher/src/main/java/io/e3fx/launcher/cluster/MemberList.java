@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.cluster.Member;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,5 +1,20 @@
 package io.e3fx.launcher.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.Health;
+import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.V3Client;
+import io.e3fx.files.Digests;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.ports.PortPlan;
@@ -9,21 +24,6 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.e3fx.files.Digests;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.v2.Health;
-import io.e3fx.client.v2.ReadOption;
-import io.e3fx.client.v2.V2Client;
-import io.e3fx.client.v3.V3Client;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -130,7 +130,9 @@ public final class NodeCache {
             throws ClusterException, InterruptedException {
         NodeRuntime without = runtime.withoutCache();
         PortPlan plan = PortPlan.bootstrapping(
-                ClusterSpec.of(MEMBERS, BASE_PORT).initialRecord(Optional.empty()).ports(),
+                ClusterSpec.of(MEMBERS, BASE_PORT)
+                        .initialRecord(Optional.empty())
+                        .ports(),
                 OtherClusterPorts.NONE,
                 PortProbe.ofLoopback());
         ClusterLayout layout = ClusterLayout.of(scratch, ClusterRecord.bootstrap(plan.ports()));

@@ -88,7 +88,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         if (member.origin() == MemberLayout.Origin.FOUNDER && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
-        return new NodeCommand(runtime.command(heapOptions(cluster.settings().memory()), flags), files.detachedMarker());
+        return new NodeCommand(
+                runtime.command(heapOptions(cluster.settings().memory()), flags), files.detachedMarker());
     }
 
     private static List<String> heapOptions(Optional<MemberMemory> memory) {

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.process.PauseGuard;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -8,8 +10,6 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.v2.V2Client;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;

@@ -20,14 +20,18 @@ final class PeerPort {
         }
         // Older versions or manual edits may have assigned one port to two clusters.
         Optional<String> cluster = neighbour(member, port);
-        return Optional.of(cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name))
-                .orElseGet(() -> ClusterRejection.of(
-                        ClusterRejection.Reason.PEER_PORT, port, probe.holder(port).orElse("another program"))));
+        return Optional.of(
+                cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name))
+                        .orElseGet(() -> ClusterRejection.of(
+                                ClusterRejection.Reason.PEER_PORT,
+                                port,
+                                probe.holder(port).orElse("another program"))));
     }
 
     private static Optional<String> neighbour(MemberLayout member, int port) {
         try {
-            return ClusterHome.portsOfOtherClusters(member.logFile().resolveSibling("")).owner(port);
+            return ClusterHome.portsOfOtherClusters(member.logFile().resolveSibling(""))
+                    .owner(port);
         } catch (IOException _) {
             return Optional.empty();
         }

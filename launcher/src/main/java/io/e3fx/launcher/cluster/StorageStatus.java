@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

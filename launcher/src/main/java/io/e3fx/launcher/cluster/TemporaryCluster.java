@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.ports.PortReservation;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -7,7 +8,6 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

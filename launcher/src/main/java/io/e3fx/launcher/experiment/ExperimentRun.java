@@ -1,10 +1,10 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.experiment.Outcome.Reason;
 import io.e3fx.launcher.experiment.Progress.CancelledException;
 import java.io.IOException;

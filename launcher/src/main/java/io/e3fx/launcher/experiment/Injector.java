@@ -1,11 +1,11 @@
 package io.e3fx.launcher.experiment;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.experiment.ExperimentEvent.Action;
 import io.e3fx.launcher.experiment.Progress.CancelledException;
 import java.time.Duration;
@@ -127,7 +127,9 @@ final class Injector {
     private boolean undo(String member, Fault fault) throws InterruptedException {
         try {
             var _ = cluster.execute(
-                    needsStart(fault) ? new ClusterCommand.Start(List.of(member)) : new ClusterCommand.Heal(Optional.of(member)),
+                    needsStart(fault)
+                            ? new ClusterCommand.Start(List.of(member))
+                            : new ClusterCommand.Heal(Optional.of(member)),
                     runtime);
             return true;
         } catch (ClusterException | NoSuchElementException _) {

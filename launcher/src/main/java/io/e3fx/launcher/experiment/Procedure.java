@@ -141,7 +141,8 @@ final class Procedure implements AutoCloseable {
         writes.via(before.leader());
         var _ = injector.inject(Action.WIPE, wiped);
         if (injector.heal()) {
-            slowProbes.status(wiped)
+            slowProbes
+                    .status(wiped)
                     .ifPresent(status -> progress.observed(new Observation.Rejoined(wiped, status.memberId()), true));
             observeLeader(_ -> true);
             observeWrites(Procedure::isUnbroken);

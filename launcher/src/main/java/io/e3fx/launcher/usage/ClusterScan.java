@@ -1,13 +1,13 @@
 package io.e3fx.launcher.usage;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import java.time.Duration;
 import java.util.Optional;

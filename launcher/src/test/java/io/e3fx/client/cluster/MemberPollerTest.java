@@ -1,8 +1,8 @@
 package io.e3fx.client.cluster;
 
-import io.e3fx.client.transport.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;

@@ -1,5 +1,7 @@
 package io.e3fx.client.kv;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
@@ -7,8 +9,6 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;

@@ -8,8 +8,8 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.pem.Pem;
 import java.io.IOException;
@@ -85,8 +85,7 @@ class TlsFilesTest {
         "client-ec.p12,",
         "client-ec-both.pem,"
     })
-    void decryptsKeyInSeparateOrCombinedFile(String certificate, @Nullable String key)
-            throws Exception {
+    void decryptsKeyInSeparateOrCombinedFile(String certificate, @Nullable String key) throws Exception {
         TlsFiles files = new TlsFiles(
                 Optional.of(resource("ca.pem")),
                 Optional.of(resource(certificate)),

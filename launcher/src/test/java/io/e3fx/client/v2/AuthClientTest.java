@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.FakeMember;
-import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.v2.AuthClient.Put;
 import java.util.List;

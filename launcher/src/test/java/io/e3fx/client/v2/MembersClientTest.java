@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.FakeMember;
-import io.e3fx.client.cluster.Member;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.v2.MembersClient.Removal;
 import java.net.URI;
 import java.util.List;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.EtcdError;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.FakeMember;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.UnavailableException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;

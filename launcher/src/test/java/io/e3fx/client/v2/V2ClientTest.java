@@ -9,20 +9,20 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FakeMember;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,7 +227,11 @@ class V2ClientTest {
                 FakeMember garbled = FakeMember.json(200, "{\"action\":");
                 FakeMember good = FakeMember.json(200, GET);
                 V2Client client = client(
-                        unreachable(), cutting.endpoint(), leaderless.endpoint(), garbled.endpoint(), good.endpoint())) {
+                        unreachable(),
+                        cutting.endpoint(),
+                        leaderless.endpoint(),
+                        garbled.endpoint(),
+                        good.endpoint())) {
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(client.get("/foo").endpoint()).isEqualTo(good.endpoint());
             assertThat(leaderless.requests())

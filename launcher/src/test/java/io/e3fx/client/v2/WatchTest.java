@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.WatchStream;
 import java.io.IOException;

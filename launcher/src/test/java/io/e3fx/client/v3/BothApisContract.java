@@ -2,19 +2,19 @@ package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.Key;
-import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.Writes;

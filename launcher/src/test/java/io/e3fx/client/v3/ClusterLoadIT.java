@@ -1,29 +1,29 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;

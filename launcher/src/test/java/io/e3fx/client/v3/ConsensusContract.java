@@ -1,8 +1,5 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.Pairs;
-import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,17 +7,20 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.PutRequest;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.testkit.Writes;

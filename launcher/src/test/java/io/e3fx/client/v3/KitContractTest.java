@@ -1,8 +1,8 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.testkit.TestKit;
 import java.lang.reflect.Method;

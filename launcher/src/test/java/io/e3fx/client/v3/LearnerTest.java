@@ -1,9 +1,9 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
-import io.e3fx.client.lease.Lease;
-import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.lease.LeaseAccess;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -1,19 +1,19 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.maintenance.Maintenance;
-import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
 import io.e3fx.testkit.Writes;

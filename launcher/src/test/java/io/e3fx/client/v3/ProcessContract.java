@@ -3,8 +3,8 @@ package io.e3fx.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.messages.MemberAddRequest;

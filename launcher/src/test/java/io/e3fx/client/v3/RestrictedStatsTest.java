@@ -3,8 +3,8 @@ package io.e3fx.client.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.Reply;
+import io.e3fx.client.cluster.MemberStats;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;

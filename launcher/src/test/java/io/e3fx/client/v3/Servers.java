@@ -1,19 +1,19 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Method;
 import com.google.protobuf.ByteString;
-import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
-import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Scheduler;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.messages.DeleteRangeRequest;
 import java.io.IOException;

@@ -200,8 +200,7 @@ class TableBenchmark {
             pids.addAll(pair.etcd.pids());
             // Skip the first minute, which includes the JIT compilation after startup.
             Thread.sleep(Duration.ofMinutes(1));
-            List<Duration> before =
-                    pids.stream().map(TableBenchmark::cpuTime).toList();
+            List<Duration> before = pids.stream().map(TableBenchmark::cpuTime).toList();
             Thread.sleep(IDLE);
             for (int i = 0; i < pids.size(); i++) {
                 Program program = i < pids.size() / 2 ? Program.E3FX : Program.ETCD;

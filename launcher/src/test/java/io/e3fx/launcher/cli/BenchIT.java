@@ -3,9 +3,9 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.Key;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.launcher.cluster.MemberProcesses;

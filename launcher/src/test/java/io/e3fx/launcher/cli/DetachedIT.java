@@ -4,8 +4,8 @@ import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
@@ -89,7 +89,9 @@ class DetachedIT {
         Process up = e3fx(output, "up");
         try {
             ClusterFixture.await(
-                    "the cluster is ready", TIMEOUT, () -> Files.readString(output).contains("Ctrl+C exits only this command."));
+                    "the cluster is ready",
+                    TIMEOUT,
+                    () -> Files.readString(output).contains("Ctrl+C exits only this command."));
             assertThat(run("ls").out()).contains("running", "3 of 3");
 
             up.destroy();
@@ -108,7 +110,9 @@ class DetachedIT {
         Files.delete(folder.resolve("stay"));
 
         ClusterFixture.await(
-                "all members exit", Duration.ofSeconds(10), () -> run("ls").out().contains("0 of 3"));
+                "all members exit",
+                Duration.ofSeconds(10),
+                () -> run("ls").out().contains("0 of 3"));
     }
 
     @Test

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.Usage;

@@ -10,9 +10,9 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.messages.CompactionRequest;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.KeyValue;
@@ -160,7 +160,8 @@ class EtcdSnapshotIT {
             } else {
                 random.ints(0, 60).distinct().limit(1 + random.nextInt(12)).forEach(key -> txn.addSuccess(put(key)));
             }
-            revision = client.calls().call(V3Method.TXN, txn.build()).etcdIndex().orElseThrow();
+            revision =
+                    client.calls().call(V3Method.TXN, txn.build()).etcdIndex().orElseThrow();
         }
         compacted = revision - 70;
         client.calls()

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cli;
 
-import io.e3fx.launcher.cli.cluster.UpReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.cluster.UpReport;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -37,7 +37,8 @@ class MainTest {
                 .contains("--swap-with-index")
                 .isEqualTo(run("ctl", "set", "--help").out());
         assertThat(run("help", "up").out()).contains("Ctrl+C");
-        assertThat(run("help", "nosuch")).isEqualTo(new Result(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("help", "nosuch"))
+                .isEqualTo(new Result(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
     }
 
     @ParameterizedTest

@@ -33,7 +33,9 @@ class UnwritableFolderIT {
     void needsNamespaces() throws Exception {
         String probe = "mount -t tmpfs -o size=64k none " + "\"$1\"";
         Process process = new ProcessBuilder("unshare", "-Urm", "sh", "-c", probe, "sh", home.toString()).start();
-        assumeThat(process.waitFor()).as("unprivileged namespaces are available").isZero();
+        assumeThat(process.waitFor())
+                .as("unprivileged namespaces are available")
+                .isZero();
     }
 
     @Test

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Election;
@@ -223,7 +223,8 @@ class JetcdIT {
         Queue<Long> renewals = new ConcurrentLinkedQueue<>();
         try (CloseableClient _ = client.getLeaseClient()
                 .keepAlive(
-                        lease, Observers.observer((LeaseKeepAliveResponse response) -> renewals.add(response.getTTL())))) {
+                        lease,
+                        Observers.observer((LeaseKeepAliveResponse response) -> renewals.add(response.getTTL())))) {
             // jetcd renews the lease three times per TTL.
             await("the lease is renewed", TIMEOUT, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);

@@ -7,17 +7,17 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.LocalCluster;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.io.IOException;
@@ -155,7 +155,8 @@ class PatroniIT {
             long before = lease(deployment.client()).modRevision();
             took("renewal " + renewal + " of the lease", FAILOVER_DEADLINE, () -> {
                 write(deployment.one());
-                deployment.one()
+                deployment
+                        .one()
                         .status()
                         .ifPresent(status ->
                                 assertThat(status.isLeader()).as("pg1 leads").isTrue());
@@ -183,7 +184,8 @@ class PatroniIT {
         took(
                 "old leader is a replica",
                 ClusterFixture.TIMEOUT,
-                () -> deployment.one()
+                () -> deployment
+                                .one()
                                 .status()
                                 .filter(status -> status.isReplica() && status.timeline() == 2)
                                 .isPresent()

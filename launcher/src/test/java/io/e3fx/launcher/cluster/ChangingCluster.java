@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -170,7 +170,8 @@ public final class ChangingCluster implements AutoCloseable {
     }
 
     /** Starts a member. With the state {@code existing} and an empty data directory, it joins the given members. */
-    public void start(ClusterNode node, String state, List<ClusterNode> members, String... moreFlags) throws IOException {
+    public void start(ClusterNode node, String state, List<ClusterNode> members, String... moreFlags)
+            throws IOException {
         String initialCluster = members.stream()
                 .map(member -> member.name + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));

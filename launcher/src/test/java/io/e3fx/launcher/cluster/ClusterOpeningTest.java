@@ -1,5 +1,8 @@
 package io.e3fx.launcher.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.ports.PortProbe;
@@ -10,9 +13,6 @@ import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -72,10 +72,12 @@ class ClusterOpeningTest {
 
         assertThat(Stream.of("a", "b").flatMap(this::ports)).hasSize(12).doesNotHaveDuplicates();
         assertThat(ports("a")).startsWith(spec.basePort().getAsInt());
-        assertThat(surprises()).singleElement().isInstanceOfSatisfying(ClusterEvent.PortsOwnedByOtherCluster.class, reported -> {
-            assertThat(reported.wantedPort()).isEqualTo(spec.basePort().getAsInt());
-            assertThat(reported.cluster()).isEqualTo("a");
-        });
+        assertThat(surprises())
+                .singleElement()
+                .isInstanceOfSatisfying(ClusterEvent.PortsOwnedByOtherCluster.class, reported -> {
+                    assertThat(reported.wantedPort()).isEqualTo(spec.basePort().getAsInt());
+                    assertThat(reported.cluster()).isEqualTo("a");
+                });
 
         // Reopening with the same spec succeeds.
         withData(clusters.resolve("b"));

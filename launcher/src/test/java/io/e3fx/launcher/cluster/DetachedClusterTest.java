@@ -1,5 +1,8 @@
 package io.e3fx.launcher.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.files.ProcessTable;
@@ -8,9 +11,6 @@ import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -74,7 +74,8 @@ class DetachedClusterTest {
                 .isEqualTo("no members were running; the cluster is now marked as stopped, and its data is kept");
 
         assertThat(files.isDetached()).isFalse();
-        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), runtime)).isInstanceOf(NotRunningException.class);
+        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), runtime))
+                .isInstanceOf(NotRunningException.class);
     }
 
     @Test

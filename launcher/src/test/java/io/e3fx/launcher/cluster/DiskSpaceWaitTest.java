@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

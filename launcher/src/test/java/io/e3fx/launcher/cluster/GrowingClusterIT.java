@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,10 @@ class GrowingClusterIT {
     }
 
     private static void grow(
-            ChangingCluster cluster, MemberLoad load, CopyOnWriteArrayList<ChangingCluster.ClusterNode> members, String name)
+            ChangingCluster cluster,
+            MemberLoad load,
+            CopyOnWriteArrayList<ChangingCluster.ClusterNode> members,
+            String name)
             throws Exception {
         ChangingCluster.ClusterNode added = cluster.build(name);
         cluster.add(members.getLast(), added);
@@ -70,7 +73,10 @@ class GrowingClusterIT {
     }
 
     private static void shrink(
-            ChangingCluster cluster, MemberLoad load, List<ChangingCluster.ClusterNode> members, ChangingCluster.ClusterNode removed)
+            ChangingCluster cluster,
+            MemberLoad load,
+            List<ChangingCluster.ClusterNode> members,
+            ChangingCluster.ClusterNode removed)
             throws Exception {
         members.remove(removed);
         cluster.remove(members.getLast(), removed);

@@ -1,5 +1,14 @@
 package io.e3fx.launcher.cluster;
 
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.Health;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -8,15 +17,6 @@ import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Quorum;
-import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
-import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.v2.Health;
-import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -194,7 +194,8 @@ class LocalClusterIT {
             client.set("/with/two", "yes");
         }
 
-        assertThat(cluster.orders().executeCommand(new ClusterCommand.Wipe("etcd3"))).startsWith("etcd3 was wiped and has rejoined");
+        assertThat(cluster.orders().executeCommand(new ClusterCommand.Wipe("etcd3")))
+                .startsWith("etcd3 was wiped and has rejoined");
 
         try (V2Client client = client(cluster.layout().member("etcd3"))) {
             awaitValue(client, "/with/two", "yes");

@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.bench.Training;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

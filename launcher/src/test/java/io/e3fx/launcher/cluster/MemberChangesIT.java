@@ -1,21 +1,21 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFiles;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Entry;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,8 @@ class MemberFaultsIT {
     }
 
     /** Sends one removal request. The caller checks the outcome later. */
-    private static void requestRemovalOnce(ChangingCluster cluster, ChangingCluster.ClusterNode through, ChangingCluster.ClusterNode removed) {
+    private static void requestRemovalOnce(
+            ChangingCluster cluster, ChangingCluster.ClusterNode through, ChangingCluster.ClusterNode removed) {
         try {
             cluster.send(through, "DELETE", "/v2/members/" + removed.id(), "");
         } catch (IOException e) {

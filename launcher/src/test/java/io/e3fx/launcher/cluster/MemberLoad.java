@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.v2.V2Client;
@@ -86,13 +86,19 @@ final class MemberLoad implements AutoCloseable {
      *
      * @param others may be modified concurrently
      */
-    void pollThrough(ChangingCluster.ClusterNode member, CopyOnWriteArrayList<ChangingCluster.ClusterNode> others, long fromIndex) {
+    void pollThrough(
+            ChangingCluster.ClusterNode member,
+            CopyOnWriteArrayList<ChangingCluster.ClusterNode> others,
+            long fromIndex) {
         Watcher watcher = new Watcher("poll at " + member.name(), fromIndex);
         watchers.add(watcher);
         threads.add(Thread.startVirtualThread(() -> poll(watcher, member, others)));
     }
 
-    private void poll(Watcher watcher, ChangingCluster.ClusterNode first, CopyOnWriteArrayList<ChangingCluster.ClusterNode> others) {
+    private void poll(
+            Watcher watcher,
+            ChangingCluster.ClusterNode first,
+            CopyOnWriteArrayList<ChangingCluster.ClusterNode> others) {
         ChangingCluster.ClusterNode node = first;
         long next = watcher.fromIndex;
         int turn = 0;

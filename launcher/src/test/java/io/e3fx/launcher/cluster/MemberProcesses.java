@@ -1,14 +1,14 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.v2.Health;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.cluster.Member;
-import io.e3fx.client.v2.Health;
-import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.bench.Training;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

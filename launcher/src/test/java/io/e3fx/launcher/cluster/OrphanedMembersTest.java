@@ -1,5 +1,9 @@
 package io.e3fx.launcher.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.files.ProcessTable;
@@ -12,10 +16,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import io.e3fx.files.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,8 @@ class OrphanedMembersTest {
 
         assertThat(done).contains("stopped");
         assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), nothing())).isInstanceOf(NotRunningException.class);
+        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), nothing()))
+                .isInstanceOf(NotRunningException.class);
     }
 
     @Test
@@ -116,7 +117,8 @@ class OrphanedMembersTest {
         files.markDetached();
         member.destroyForcibly().waitFor();
 
-        assertThatThrownBy(() -> new KnownCluster(folder).execute(new ClusterCommand.Start(List.of("etcd1")), nothing()))
+        assertThatThrownBy(
+                        () -> new KnownCluster(folder).execute(new ClusterCommand.Start(List.of("etcd1")), nothing()))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class);
 

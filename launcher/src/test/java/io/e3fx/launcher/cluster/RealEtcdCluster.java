@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -11,6 +10,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -41,7 +41,8 @@ final class GatewayPlayer {
         this.members = members;
         this.slow = slow;
         this.names = new Placeholders("", cluster, slow);
-        JsonValue header = query("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
+        JsonValue header =
+                query("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
         cluster.put("cid", header.text("cluster_id", ""));
         for (JsonValue member : query("cluster/member/list", "{}").list("members")) {
             String client = ((JsonValue.Text) member.list("clientURLs").getFirst()).value();
@@ -198,7 +199,8 @@ final class GatewayPlayer {
     }
 
     private void rebase() {
-        JsonValue header = query("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
+        JsonValue header =
+                query("kv/range", "{\"key\":\"YQ==\"}").field("header").orElseThrow();
         names.startAt(Long.parseLong(header.text("revision", "0")));
     }
 

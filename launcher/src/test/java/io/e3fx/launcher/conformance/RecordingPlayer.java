@@ -1,9 +1,9 @@
 package io.e3fx.launcher.conformance;
 
-import io.e3fx.launcher.conformance.Recording.Exchange;
 import io.e3fx.launcher.conformance.Recording.Await;
 import io.e3fx.launcher.conformance.Recording.Call;
 import io.e3fx.launcher.conformance.Recording.Checks;
+import io.e3fx.launcher.conformance.Recording.Exchange;
 import io.e3fx.launcher.conformance.Recording.Rebase;
 import io.e3fx.launcher.conformance.Recording.Sleep;
 import io.e3fx.launcher.conformance.Recording.Step;
@@ -107,7 +107,8 @@ final class RecordingPlayer {
     private String describe(Step step) {
         return switch (step) {
             case Exchange exchange when exchange.call().raw().isPresent() -> "raw request";
-            case Exchange exchange -> exchange.call().method() + " " + names.expand(exchange.call().target());
+            case Exchange exchange ->
+                exchange.call().method() + " " + names.expand(exchange.call().target());
             case Await await -> "await " + await.background();
             case Sleep _ -> "sleep";
             case Rebase _ -> "rebase";
@@ -117,7 +118,8 @@ final class RecordingPlayer {
     private List<String> run(Step step) throws InterruptedException {
         return switch (step) {
             case Exchange exchange
-            when exchange.background().isPresent() -> begin(exchange, exchange.background().get());
+            when exchange.background().isPresent() ->
+                begin(exchange, exchange.background().get());
             case Exchange exchange -> retryUntilMatch(exchange);
             case Await await -> collect(await);
             case Sleep(Duration time) -> {
@@ -158,7 +160,8 @@ final class RecordingPlayer {
         while (true) {
             PlayedResponse response = exchange(base, exchange.call());
             save(checks.save(), response);
-            List<String> problems = ResponseComparison.differences(exchange.expect(), response, checks.tracked(), names);
+            List<String> problems =
+                    ResponseComparison.differences(exchange.expect(), response, checks.tracked(), names);
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
             }

@@ -232,7 +232,8 @@ final class RecordingPlayerTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void detectsEveryDifference(String what, String line, UnaryOperator<Reply> mutation, String found) throws Exception {
+    void detectsEveryDifference(String what, String line, UnaryOperator<Reply> mutation, String found)
+            throws Exception {
         assertThat(play(line, mutation)).anyMatch(problem -> problem.contains(found));
     }
 

@@ -39,7 +39,8 @@ final class ResponseComparison {
      * @param expect the recorded response
      * @param alsoTracked additional headers to compare
      */
-    static List<String> differences(JsonValue expect, PlayedResponse response, List<String> alsoTracked, Placeholders names) {
+    static List<String> differences(
+            JsonValue expect, PlayedResponse response, List<String> alsoTracked, Placeholders names) {
         ResponseComparison comparison = new ResponseComparison(names);
         switch (response) {
             case PlayedResponse.None(String reason) -> comparison.add("no answer: " + reason);

@@ -1,14 +1,14 @@
 package io.e3fx.launcher.etcdctl;
 
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -32,7 +32,8 @@ class BaselineTest {
         Baseline withOtherLeader = with(status("c", "b", 10, NAMES, List.of()));
 
         assertThat(silent.blocker(Experiment.KILL_LEADER)).contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
-        assertThat(withOtherLeader.blocker(Experiment.KILL_LEADER)).contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
+        assertThat(withOtherLeader.blocker(Experiment.KILL_LEADER))
+                .contains(new Rejected(Reason.UNHEALTHY, List.of("c")));
         assertThat(with(status("c", "c", 10, NAMES, List.of())).blocker(Experiment.KILL_LEADER))
                 .contains(new Rejected(Reason.UNHEALTHY, NAMES));
     }

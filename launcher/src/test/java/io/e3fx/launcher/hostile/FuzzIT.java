@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.MemberProcesses;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.hostile.RawConnection.Ending;
 import java.io.IOException;
 import java.net.Socket;

@@ -2,8 +2,8 @@ package io.e3fx.launcher.hostile;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.e3fx.launcher.hostile.StrictResponses.Response;
 import io.e3fx.launcher.hostile.StrictResponses.NotHttpException;
+import io.e3fx.launcher.hostile.StrictResponses.Response;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,8 @@ record ResponseCheck(List<Response> responses, List<String> findings) {
         }
         all.responses().forEach(response -> check(response, findings));
         if (!request.contained().isEmpty()
-                && all.responses().stream().noneMatch(response -> response.text().contains(request.contained()))) {
+                && all.responses().stream()
+                        .noneMatch(response -> response.text().contains(request.contained()))) {
             findings.add("not the answer to this request");
         }
         return new ResponseCheck(all.responses(), findings);

@@ -2,8 +2,8 @@ package io.e3fx.launcher.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

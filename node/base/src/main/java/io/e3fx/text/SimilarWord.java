@@ -30,8 +30,8 @@ public final class SimilarWord {
         }
         String written = normalized(word);
         int maxDistance = Math.min(MAX_DISTANCE, (written.length() + 1) / 2);
-        Predicate<String> hasPrefix =
-                name -> written.length() >= MIN_PREFIX_LENGTH && normalized(name).startsWith(written);
+        Predicate<String> hasPrefix = name ->
+                written.length() >= MIN_PREFIX_LENGTH && normalized(name).startsWith(written);
         return names.stream()
                 .filter(name -> hasPrefix.test(name) || editDistance(written, normalized(name)) <= maxDistance)
                 .min(Comparator.<String, Boolean>comparing(name -> !hasPrefix.test(name))

@@ -87,7 +87,6 @@ public record ClusterMember(
         return new ClusterMember(id, name, peerUrls, clientUrls, data, newCapacityBytes, suffrage);
     }
 
-
     @Override
     public boolean equals(@Nullable Object other) {
         return other == this

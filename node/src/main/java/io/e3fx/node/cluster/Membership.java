@@ -59,7 +59,8 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
         PSortedMap<MemberId, ClusterMember> members = TreePMap.empty();
         for (var initialMember : peerUrlsByName.entrySet()) {
             var id = MemberId.initial(initialMember.getValue(), token);
-            members = members.plus(id, ClusterMember.unstarted(id, initialMember.getKey(), List.copyOf(initialMember.getValue())));
+            members = members.plus(
+                    id, ClusterMember.unstarted(id, initialMember.getKey(), List.copyOf(initialMember.getValue())));
         }
         return new Membership(ClusterId.initial(members.keySet()), members, HashTreePSet.empty());
     }
@@ -198,7 +199,6 @@ public record Membership(ClusterId clusterId, PSortedMap<MemberId, ClusterMember
     private Change with(ClusterMember member) {
         return new Change.Done(new Membership(clusterId, byId.plus(member.id(), member), removed));
     }
-
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -60,7 +60,9 @@ final class ConfigAssembly {
     private static Operation operation(FlagValues settings) throws ConfigException {
         return new Operation(
                 standardInput(settings),
-                settings.value(Flags.FAULT_INJECTION) ? NodeConfig.FaultInjectionMode.ENABLED : NodeConfig.FaultInjectionMode.DISABLED,
+                settings.value(Flags.FAULT_INJECTION)
+                        ? NodeConfig.FaultInjectionMode.ENABLED
+                        : NodeConfig.FaultInjectionMode.DISABLED,
                 LogAssembly.logging(settings));
     }
 

@@ -113,7 +113,8 @@ final class ConfigFile {
         for (var section : SECTIONS.entrySet()) {
             for (var inner : section.getValue().entrySet()) {
                 if (inner.getValue().name().equals(key)) {
-                    throw file.errorAt(at, "%s belongs under %s, as %s".formatted(key, section.getKey(), inner.getKey()));
+                    throw file.errorAt(
+                            at, "%s belongs under %s, as %s".formatted(key, section.getKey(), inner.getKey()));
                 }
             }
         }

@@ -209,7 +209,9 @@ final class TlsAssembly {
     }
 
     private static Certificates peerCertificates(FlagValues settings) {
-        return settings.value(TlsFlags.PEER_CLIENT_CERT_AUTH) ? Certificates.REQUIRED : requiredWithCa(peerCa(settings));
+        return settings.value(TlsFlags.PEER_CLIENT_CERT_AUTH)
+                ? Certificates.REQUIRED
+                : requiredWithCa(peerCa(settings));
     }
 
     private static Optional<Path> clientCa(FlagValues settings) {

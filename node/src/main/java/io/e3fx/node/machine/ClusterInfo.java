@@ -18,7 +18,11 @@ import java.util.Set;
  *     presents a different ID has lost its votes
  */
 public record ClusterInfo(
-        InitialMembers initialMembers, Membership membership, long raftIndex, Set<MemberId> voters, Map<MemberId, DataId> seenDataIds) {
+        InitialMembers initialMembers,
+        Membership membership,
+        long raftIndex,
+        Set<MemberId> voters,
+        Map<MemberId, DataId> seenDataIds) {
     public ClusterInfo {
         voters = Set.copyOf(voters);
         seenDataIds = Map.copyOf(seenDataIds);

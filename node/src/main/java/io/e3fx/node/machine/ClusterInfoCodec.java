@@ -51,9 +51,11 @@ public final class ClusterInfoCodec {
                 out.number(voter.value());
             }
             out.number(known.seenDataIds().size());
-            for (MemberId member : known.seenDataIds().keySet().stream().sorted().toList()) {
+            for (MemberId member :
+                    known.seenDataIds().keySet().stream().sorted().toList()) {
                 out.number(member.value());
-                out.number(known.seenDataIds().getOrDefault(member, new DataId(0)).value());
+                out.number(
+                        known.seenDataIds().getOrDefault(member, new DataId(0)).value());
             }
             if (hasLearners) {
                 MembershipCodec.writeLearners(out, known.membership());
@@ -98,7 +100,8 @@ public final class ClusterInfoCodec {
                 membership = MembershipCodec.readLearners(in, membership);
             }
             in.end();
-            return new ClusterInfo(new InitialMembers(token, peerUrlsByName), membership, raftIndex, voters, seenDataIds);
+            return new ClusterInfo(
+                    new InitialMembers(token, peerUrlsByName), membership, raftIndex, voters, seenDataIds);
         } catch (IOException | IllegalArgumentException e) {
             throw new CorruptDataException("invalid cluster info", e);
         }

@@ -36,8 +36,7 @@ public record Heap(long bytes) {
      * is parsed, replicated and applied. Never below etcd's default.
      */
     public int maxRequestBytes() {
-        return Math.clamp(
-                (bytes - MIN_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
+        return Math.clamp((bytes - MIN_BYTES) / HEAP_BYTES_PER_REQUEST_BYTE, DEFAULT_REQUEST_BYTES, MAX_REQUEST_BYTES);
     }
 
     /** The {@code -Xmx} in MiB that supports requests of this size; an eighth is added for what the garbage collector reserves. */

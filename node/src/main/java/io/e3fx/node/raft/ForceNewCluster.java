@@ -57,7 +57,8 @@ public final class ForceNewCluster {
         this.settings = settings;
         this.self = settings.self().member();
         this.initialMembers = settings.cluster().initialMembers();
-        this.group = RaftConsensus.groupId(initialMembers.membership().clusterId()).getUuid();
+        this.group =
+                RaftConsensus.groupId(initialMembers.membership().clusterId()).getUuid();
         this.ratisFolder = settings.storage().log().resolve(group.toString()).resolve("current");
         this.pending = settings.storage().peers().resolveSibling("force-new-cluster.pending");
         this.done = settings.storage().peers().resolveSibling("force-new-cluster.done");
@@ -116,8 +117,8 @@ public final class ForceNewCluster {
         write(
                 ratisFolder.resolve("raft-meta.conf"),
                 configuration(singleMember, member).toByteArray());
-        ClusterInfo known =
-                new ClusterInfo(initialMembers, singleMember.state().membership(), singleMember.raftIndex(), Set.of(self), Map.of());
+        ClusterInfo known = new ClusterInfo(
+                initialMembers, singleMember.state().membership(), singleMember.raftIndex(), Set.of(self), Map.of());
         write(storage.peers(), ClusterInfoCodec.encode(known));
         log.warn(
                 "forced a new cluster member={} removed={} raftIndex={}",

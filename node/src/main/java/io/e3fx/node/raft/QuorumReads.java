@@ -117,7 +117,8 @@ final class QuorumReads implements LeaderProof.Peers {
     public CompletableFuture<Term> term(MemberId voter) {
         return termRequests
                 .computeIfAbsent(
-                        voter, _ -> new SharedCall<>(() -> parts.links().term(voter, handshake(voter), readIndexTimeout)))
+                        voter,
+                        _ -> new SharedCall<>(() -> parts.links().term(voter, handshake(voter), readIndexTimeout)))
                 .call();
     }
 

@@ -108,7 +108,8 @@ final class RaftAdministration implements Administration {
             return transferLeadership(member);
         }
         return RatisPeers.memberId(leader)
-                .map(id -> parts.links().transferLeadership(id, member, parts.timing().request()))
+                .map(id -> parts.links()
+                        .transferLeadership(id, member, parts.timing().request()))
                 .orElseGet(() -> notPossible("the leader is not a member"));
     }
 

@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
  * @param incarnation the start time in milliseconds, or the previous value plus one if that is greater; distinguishes
  *     this run's batches from earlier ones
  */
-public record Identity(String name, InitialMembers initialMembers, Optional<MemberId> joined, DataId data, long incarnation) {
+public record Identity(
+        String name, InitialMembers initialMembers, Optional<MemberId> joined, DataId data, long incarnation) {
     private static final String INITIAL_MEMBER_PREFIX = "founder.";
 
     public Identity {
@@ -46,8 +47,8 @@ public record Identity(String name, InitialMembers initialMembers, Optional<Memb
     }
 
     public MemberId memberId() {
-        return joined.orElseGet(
-                () -> MemberId.initial(initialMembers.peerUrlsByName().getOrDefault(name, List.of()), initialMembers.token()));
+        return joined.orElseGet(() -> MemberId.initial(
+                initialMembers.peerUrlsByName().getOrDefault(name, List.of()), initialMembers.token()));
     }
 
     Identity startedAt(long nowMillis) {
@@ -94,9 +95,11 @@ public record Identity(String name, InitialMembers initialMembers, Optional<Memb
         lines.put("incarnation", Long.toString(incarnation));
         lines.put("data", data.text());
         joined.ifPresent(id -> lines.put("member", id.text()));
-        initialMembers.peerUrlsByName()
+        initialMembers
+                .peerUrlsByName()
                 .forEach((memberName, urls) -> lines.put(
-                        INITIAL_MEMBER_PREFIX + memberName, urls.stream().map(MemberUrl::text).collect(Collectors.joining(","))));
+                        INITIAL_MEMBER_PREFIX + memberName,
+                        urls.stream().map(MemberUrl::text).collect(Collectors.joining(","))));
         StringBuilder text = new StringBuilder("# Whose data this is. Written by the member; not to be edited.\n");
         lines.forEach((key, value) -> text.append(escaped(key, "=:#!"))
                 .append('=')

@@ -21,7 +21,8 @@ public final class PeerTls {
 
     private PeerTls(TlsSettings files) throws IOException {
         this.files = files;
-        this.credentials = new Reloaded<>(TlsCredentials.paths(files), () -> TlsCredentials.read(files, this::logRejection));
+        this.credentials =
+                new Reloaded<>(TlsCredentials.paths(files), () -> TlsCredentials.read(files, this::logRejection));
         this.cipherSuites = CipherSuites.of(files);
     }
 

@@ -1,7 +1,7 @@
 package io.e3fx.node.tls;
 
-import static io.e3fx.pem.Der.element;
 import static io.e3fx.pem.Der.concat;
+import static io.e3fx.pem.Der.element;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.e3fx.files.AtomicFile;

@@ -103,8 +103,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
         KeyStore trustStore = null;
         if (clients.trustedCas().isPresent()) {
             trustStore = emptyStore();
-            for (X509Certificate ca :
-                    Pem.certificates(clients.trustedCas().get())) {
+            for (X509Certificate ca : Pem.certificates(clients.trustedCas().get())) {
                 trustStore.setCertificateEntry("authority " + trustStore.size(), ca);
             }
         }

@@ -47,10 +47,7 @@ public record TlsSettings(
      * @param allowed the name that a client certificate must have
      */
     public record Clients(
-            Certificates certificates,
-            Optional<Path> trustedCas,
-            Optional<Path> revoked,
-            AllowedName allowed) {}
+            Certificates certificates, Optional<Path> trustedCas, Optional<Path> revoked, AllowedName allowed) {}
 
     /** The name that a certificate must be issued for. */
     public sealed interface AllowedName {

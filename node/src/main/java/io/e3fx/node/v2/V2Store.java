@@ -282,7 +282,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         };
     }
 
-    private static File file(Content.FileContent content, File old, long modifiedIndex, long createdIndex, Expiry expiry) {
+    private static File file(
+            Content.FileContent content, File old, long modifiedIndex, long createdIndex, Expiry expiry) {
         Bytes value = switch (content) {
             case Content.Value(Bytes bytes) -> bytes;
             case Content.Same() -> old.value();

@@ -90,7 +90,8 @@ public record AuthStore(
         };
     }
 
-    private Optional<V3Rejection> rejection(V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
+    private Optional<V3Rejection> rejection(
+            V3User user, long authRevision, RequiredPermission required, V3Leases leases) {
         // As in etcd, admin requests skip this check; otherwise concurrent auth changes would always fail.
         if (authRevision < revision && isAboutKeys(required)) {
             return Optional.of(V3Rejection.AUTH_REVISION_OLD);
@@ -132,7 +133,8 @@ public record AuthStore(
             }
             case RequiredPermission.EveryLease() ->
                 leases.byId().keySet().stream()
-                        .allMatch(id -> has(user, new RequiredPermission.LeaseKeys(V3Permission.Type.READ, id), leases));
+                        .allMatch(
+                                id -> has(user, new RequiredPermission.LeaseKeys(V3Permission.Type.READ, id), leases));
             case RequiredPermission.All(var needs) -> needs.stream().allMatch(each -> has(user, each, leases));
         };
     }

@@ -57,7 +57,8 @@ final class Execution {
             case V3Request.DeleteRange delete -> {
                 List<KeyValue> deleted = deleteAll(keyspace.range(delete.keys()));
                 boolean wantsPrevKv = delete.options().contains(Option.PREV_KV);
-                yield new V3Response.DeleteRange(keyspace.revision(), deleted.size(), wantsPrevKv ? deleted : List.of());
+                yield new V3Response.DeleteRange(
+                        keyspace.revision(), deleted.size(), wantsPrevKv ? deleted : List.of());
             }
             case V3Request.Txn txn -> {
                 boolean succeeded = succeeds(txn);

@@ -1,7 +1,7 @@
 package io.e3fx.node.v3;
 
-import io.e3fx.node.v3.V3Outcome.Succeeded;
 import io.e3fx.node.v3.V3Outcome.Rejected;
+import io.e3fx.node.v3.V3Outcome.Succeeded;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -54,7 +54,8 @@ class TlsAssemblyTest {
                 .contains(new TlsSettings(
                         Path.of("c.pem"),
                         Path.of("k.pem"),
-                        new Clients(Certificates.NOT_REQUESTED, Optional.empty(), Optional.empty(), new AllowedName.Any()),
+                        new Clients(
+                                Certificates.NOT_REQUESTED, Optional.empty(), Optional.empty(), new AllowedName.Any()),
                         List.of(),
                         Versions.BOTH));
     }

@@ -110,7 +110,8 @@ final class FaultsTest {
         assertThat(clock.instant()).isEqualTo(right.minusSeconds(90));
         assertThat(clock.shift()).isEqualTo(Duration.ofSeconds(-90));
 
-        assertThatThrownBy(() -> clock.shiftBy(ShiftedClock.MAX_SHIFT.plusMillis(1).negated()))
+        assertThatThrownBy(
+                        () -> clock.shiftBy(ShiftedClock.MAX_SHIFT.plusMillis(1).negated()))
                 .isInstanceOf(IllegalArgumentException.class);
         clock.shiftBy(Duration.ZERO);
         assertThat(clock.instant()).isEqualTo(right);

@@ -159,6 +159,8 @@ class DeadlinesTest {
     }
 
     private List<Long> expired() {
-        return deadlines.expired(store.leases()).stream().map(V3Leases.Run::lease).toList();
+        return deadlines.expired(store.leases()).stream()
+                .map(V3Leases.Run::lease)
+                .toList();
     }
 }

@@ -38,8 +38,8 @@ class ClusterInfoCodecTest {
     @Test
     void readsVersionOne() {
         ClusterInfo sample = sample();
-        ClusterInfo withoutDataIds =
-                new ClusterInfo(sample.initialMembers(), sample.membership(), sample.raftIndex(), sample.voters(), Map.of());
+        ClusterInfo withoutDataIds = new ClusterInfo(
+                sample.initialMembers(), sample.membership(), sample.raftIndex(), sample.voters(), Map.of());
         byte[] bytes = ClusterInfoCodec.encode(withoutDataIds);
         byte[] before = Arrays.copyOf(bytes, bytes.length - 1);
         before[0] = 1;
@@ -50,9 +50,9 @@ class ClusterInfoCodecTest {
     void preservesLearners() {
         ClusterInfo known = sample();
         Command<?> adding = new Command.AddLearner(new MemberId(5), urls("h:2"), Samples.NOW);
-        Membership with =
-                State.initial(known.membership()).apply(adding).next().membership();
-        ClusterInfo learning = new ClusterInfo(known.initialMembers(), with, known.raftIndex(), known.voters(), known.seenDataIds());
+        Membership with = State.initial(known.membership()).apply(adding).next().membership();
+        ClusterInfo learning =
+                new ClusterInfo(known.initialMembers(), with, known.raftIndex(), known.voters(), known.seenDataIds());
         assertThat(ClusterInfoCodec.decode(ClusterInfoCodec.encode(learning))).isEqualTo(learning);
     }
 

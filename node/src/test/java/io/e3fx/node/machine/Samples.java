@@ -137,7 +137,12 @@ final class Samples {
             case 4 -> new Command.AdmitMember(added, new DataId(random.nextInt(2)), now);
             default ->
                 new Command.Publish(
-                        initialMember, "m" + random.nextInt(3), urls("h:1"), DATA, CAPACITIES.get(random.nextInt(3)), now);
+                        initialMember,
+                        "m" + random.nextInt(3),
+                        urls("h:1"),
+                        DATA,
+                        CAPACITIES.get(random.nextInt(3)),
+                        now);
         };
     }
 

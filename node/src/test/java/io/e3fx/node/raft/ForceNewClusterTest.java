@@ -76,7 +76,8 @@ class ForceNewClusterTest {
             cluster.stop(survivor);
             MemberId unknown = cluster.add(old.getFirst());
             cluster.join(unknown, old.getFirst());
-            RaftCluster.await("the member is a voter", () -> cluster.voters(unknown).size() == 4);
+            RaftCluster.await(
+                    "the member is a voter", () -> cluster.voters(unknown).size() == 4);
             for (MemberId next : List.of(unknown, old.getFirst(), unknown)) {
                 RaftCluster.await(
                         next + " leads",

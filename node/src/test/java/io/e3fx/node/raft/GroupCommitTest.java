@@ -249,7 +249,8 @@ class GroupCommitTest {
         var _ = leader.next();
         leader.failure = new NotCommittedException("there is no leader");
         var soon = commits.propose(set("soon"));
-        RaftCluster.await("half of the time has elapsed", () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
+        RaftCluster.await(
+                "half of the time has elapsed", () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
         var late = commits.propose(set("late"));
         assertFailed(lost, CommitUnknownException.class);
         assertFailed(soon, NotCommittedException.class);
@@ -429,7 +430,8 @@ class GroupCommitTest {
         return ((KeyOutcome.Done) get(future).outcome()).event().node().key().toString();
     }
 
-    private static void assertFailed(CompletableFuture<Committed<KeyOutcome>> future, Class<? extends Exception> reason) {
+    private static void assertFailed(
+            CompletableFuture<Committed<KeyOutcome>> future, Class<? extends Exception> reason) {
         assertThatThrownBy(() -> get(future)).hasCauseExactlyInstanceOf(reason);
     }
 

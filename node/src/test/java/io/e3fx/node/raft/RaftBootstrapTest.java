@@ -78,7 +78,8 @@ class RaftBootstrapTest {
                     .hasValueSatisfying(member -> assertThat(member.data()).isEmpty());
             // The responses that the member would get on its first start, which would make its bootstrap fail.
             List<ClusterInfo> responses = new StartupRequests(Optional.empty())
-                    .fetchClusterInfo(List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
+                    .fetchClusterInfo(
+                            List.of(new MemberUrl("http://" + cluster.address(leader))), Duration.ofSeconds(5));
             assertThat(responses.getFirst().seenDataIds()).containsEntry(forgetful, data(forgetful));
 
             // Simulate a first start on which no peer was reachable.

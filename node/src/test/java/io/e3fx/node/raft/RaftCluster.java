@@ -87,7 +87,8 @@ public final class RaftCluster implements AutoCloseable {
             Duration.ofMillis(20),
             new MembershipLimits(
                     Duration.ofMillis(20),
-                    new MembershipLimits.HandshakeIntervals(Duration.ofMillis(100), Duration.ofMillis(20), Duration.ofSeconds(5)),
+                    new MembershipLimits.HandshakeIntervals(
+                            Duration.ofMillis(100), Duration.ofMillis(20), Duration.ofSeconds(5)),
                     new MembershipLimits.VoterTimeouts(
                             Duration.ofMillis(300), Duration.ofSeconds(3), Duration.ofMillis(200)),
                     Duration.ZERO,
@@ -142,7 +143,8 @@ public final class RaftCluster implements AutoCloseable {
         }
         this.initialMembers = new InitialMembers("test", peerUrls);
         this.initialMembership = initialMembers.membership();
-        initialMembership.members()
+        initialMembership
+                .members()
                 .forEach(member -> urls.put(member.id(), member.peerUrls().getFirst()));
     }
 
@@ -303,7 +305,9 @@ public final class RaftCluster implements AutoCloseable {
                 new RaftSettings.Self(
                         new Origin(id, incarnation),
                         data.getOrDefault(id, new DataId(id.value())),
-                        initialMembership.member(id).isPresent() ? RaftSettings.Entry.INITIAL : RaftSettings.Entry.JOINED),
+                        initialMembership.member(id).isPresent()
+                                ? RaftSettings.Entry.INITIAL
+                                : RaftSettings.Entry.JOINED),
                 new RaftSettings.Cluster(initialMembers, RaftSettings.Reconfiguration.ANY),
                 new RaftSettings.Port(
                         Stream.concat(Stream.of(url), Stream.ofNullable(extraListenUrls.get(id)))

@@ -200,8 +200,7 @@ class RaftConsensusTest {
     private static void assertReadsWithoutEntry(RaftCluster cluster) {
         for (MemberId member : cluster.ids()) {
             // On a busy machine, a read occasionally falls back to the log.
-            RaftCluster.await(
-                    "a read that needs only the leader's index", () -> readsWithoutEntry(cluster, member));
+            RaftCluster.await("a read that needs only the leader's index", () -> readsWithoutEntry(cluster, member));
         }
     }
 

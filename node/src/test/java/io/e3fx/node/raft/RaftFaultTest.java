@@ -149,7 +149,8 @@ class RaftFaultTest {
             CompletableFuture<Committed<KeyOutcome>> alone =
                     cluster.member(leader).propose(set("/alone"));
             RaftCluster.await(
-                    "the leader steps down", () -> cluster.member(leader).leadership().role() == Leadership.Role.FOLLOWER);
+                    "the leader steps down",
+                    () -> cluster.member(leader).leadership().role() == Leadership.Role.FOLLOWER);
             long backAt = System.nanoTime();
             cluster.start(others.getFirst());
             cluster.set(leader, "/after", "x");

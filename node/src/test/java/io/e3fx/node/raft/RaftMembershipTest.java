@@ -313,7 +313,9 @@ class RaftMembershipTest {
             for (MemberId id : cluster.ids()) {
                 MemberUrl url = RaftCluster.freeUrl();
                 cluster.move(cluster.leader(), id, url);
-                RaftCluster.await("all members know the new member", () -> cluster.alive().stream().allMatch(one -> knows(cluster, one, url)));
+                RaftCluster.await(
+                        "all members know the new member",
+                        () -> cluster.alive().stream().allMatch(one -> knows(cluster, one, url)));
                 cluster.stop(id);
                 cluster.start(id);
                 cluster.set(id, "/" + id, "1");

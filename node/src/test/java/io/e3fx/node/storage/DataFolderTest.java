@@ -169,7 +169,8 @@ class DataFolderTest {
 
     @Test
     void replacementMemberWithSameNameRestartsWithSameFlags() throws Exception {
-        Identity rejoined = new Identity("a", new InitialMembers("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
+        Identity rejoined =
+                new Identity("a", new InitialMembers("t", PAIR), Optional.of(new MemberId(77)), new DataId(5), 0);
         DataFolder.IdentitySource flags = new DataFolder.IdentitySource() {
             @Override
             public String name() {
@@ -366,7 +367,8 @@ class DataFolderTest {
 
     private static Identity identity(
             String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, long incarnation) {
-        return new Identity(name, new InitialMembers(token, initialMembers), Optional.empty(), new DataId(0xda7a), incarnation);
+        return new Identity(
+                name, new InitialMembers(token, initialMembers), Optional.empty(), new DataId(0xda7a), incarnation);
     }
 
     private static List<MemberUrl> urls(String text) {
@@ -374,7 +376,8 @@ class DataFolderTest {
     }
 
     /** The flags of a command line. */
-    private record Flags(String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, Optional<byte[]> peers)
+    private record Flags(
+            String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, Optional<byte[]> peers)
             implements DataFolder.IdentitySource {
         Flags(String name, String token, SortedMap<String, List<MemberUrl>> initialMembers) {
             this(name, token, initialMembers, Optional.empty());

@@ -93,8 +93,10 @@ class IdentityTest {
     @Test
     void derivesIdsFromInitialMembersAndToken() {
         assertThat(A.memberId()).isEqualTo(MemberId.initial(PAIR.get("a"), "token"));
-        assertThat(A.initialMembership().members().stream().map(ClusterMember::name)).containsExactlyInAnyOrder("a", "b");
-        assertThat(A.initialMembership().member(A.memberId()).orElseThrow().name()).isEqualTo("a");
+        assertThat(A.initialMembership().members().stream().map(ClusterMember::name))
+                .containsExactlyInAnyOrder("a", "b");
+        assertThat(A.initialMembership().member(A.memberId()).orElseThrow().name())
+                .isEqualTo("a");
     }
 
     @Test
@@ -197,7 +199,8 @@ class IdentityTest {
 
     private static Identity initialMember(
             String name, String token, SortedMap<String, List<MemberUrl>> initialMembers, long incarnation) {
-        return new Identity(name, new InitialMembers(token, initialMembers), Optional.empty(), new DataId(0xda7a), incarnation);
+        return new Identity(
+                name, new InitialMembers(token, initialMembers), Optional.empty(), new DataId(0xda7a), incarnation);
     }
 
     private Path file() {

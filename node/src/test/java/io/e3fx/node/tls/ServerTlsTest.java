@@ -126,7 +126,6 @@ class ServerTlsTest {
     private static TlsSettings required(Path caFile, Path revoked) {
         return TestTls.files(
                 "ec",
-                new Clients(
-                        Certificates.REQUIRED, Optional.of(caFile), Optional.of(revoked), new AllowedName.Any()));
+                new Clients(Certificates.REQUIRED, Optional.of(caFile), Optional.of(revoked), new AllowedName.Any()));
     }
 }

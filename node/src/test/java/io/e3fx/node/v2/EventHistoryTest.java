@@ -64,7 +64,8 @@ class EventHistoryTest {
     @Test
     void nonKeyChangesCountTowardCapacity() {
         writes(1000);
-        EventHistory history = keys.store().withIndexConsumed().withIndexConsumed().history();
+        EventHistory history =
+                keys.store().withIndexConsumed().withIndexConsumed().history();
 
         assertThat(history.etcdIndex()).isEqualTo(1002);
         assertThat(history.oldestIndex()).isEqualTo(3);

@@ -164,11 +164,13 @@ final class NaiveKeyspace {
         index++;
         entry.expiry = expiry;
         NodeImage stored = entry.image(path, now);
-        NodeImage reported = new NodeImage(path, true, Optional.empty(), expiry, stored.ttlSeconds(), index, entry.created);
+        NodeImage reported =
+                new NodeImage(path, true, Optional.empty(), expiry, stored.ttlSeconds(), index, entry.created);
         return new V2Event(Action.UPDATE, visibility(content), reported, Optional.of(before));
     }
 
-    Object compareAndSwap(KeyPath path, V2Condition condition, Content.FileContent content, Expiry expiry, Instant now) {
+    Object compareAndSwap(
+            KeyPath path, V2Condition condition, Content.FileContent content, Expiry expiry, Instant now) {
         if (path.isRoot()) {
             return error(V2ErrorCode.ROOT_IS_READ_ONLY, path);
         }

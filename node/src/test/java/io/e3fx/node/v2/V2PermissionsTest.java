@@ -84,7 +84,9 @@ class V2PermissionsTest {
 
         assertThat(auth.allows(user, reading("/r"))).isTrue();
         assertThat(auth.allows(user, reading("/s"))).isTrue();
-        assertThat(auth.allows(user, reading("/t"))).as("allowed for guests, denied for users").isFalse();
+        assertThat(auth.allows(user, reading("/t")))
+                .as("allowed for guests, denied for users")
+                .isFalse();
     }
 
     @Test

@@ -182,7 +182,8 @@ class V2StoreDirectoryTest {
         KeyChange change = keys.store().set(key("/a"), FOLDER, NEVER, NOW);
 
         assertThat(change).isInstanceOf(KeyChange.Done.class);
-        assertThat(((KeyChange.Done) change).applied().removedDescendant(key("/a/b"))).isFalse();
+        assertThat(((KeyChange.Done) change).applied().removedDescendant(key("/a/b")))
+                .isFalse();
     }
 
     @ParameterizedTest

@@ -1,7 +1,7 @@
 package io.e3fx.node.v3;
 
-import io.e3fx.node.v3.V3Outcome.Succeeded;
 import io.e3fx.node.v3.V3Outcome.Rejected;
+import io.e3fx.node.v3.V3Outcome.Succeeded;
 import io.e3fx.node.v3.V3Request.Op;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,7 +94,8 @@ final class NaiveStore {
     private @Nullable V3Rejection opRejection(Op<?> op) {
         return switch (op) {
             case V3Request.Range range when range.revision() > revision() -> V3Rejection.FUTURE_REVISION;
-            case V3Request.Range range when range.revision() > 0 && range.revision() < compacted -> V3Rejection.COMPACTED;
+            case V3Request.Range range
+            when range.revision() > 0 && range.revision() < compacted -> V3Rejection.COMPACTED;
             case V3Request.Put put
             when put.lease() != 0 && !leases.containsKey(put.lease()) -> V3Rejection.LEASE_NOT_FOUND;
             case V3Request.Put put

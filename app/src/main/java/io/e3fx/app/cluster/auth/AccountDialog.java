@@ -2,17 +2,17 @@ package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountForm.Violation;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.icons.Icon;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -146,7 +146,8 @@ final class AccountDialog extends RequestDialog {
                 page.text(
                         "accounts.REVOKE.sentence",
                         about,
-                        selection.line()
+                        selection
+                                .line()
                                 .flatMap(AccountSelection.Line::permission)
                                 .map(one -> PermissionTexts.describe(
                                         one, page.context().texts()))

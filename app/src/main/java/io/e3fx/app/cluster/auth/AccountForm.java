@@ -1,10 +1,10 @@
 package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
@@ -65,7 +65,8 @@ record AccountForm(String name, String password, String confirmation, Set<String
     }
 
     private Optional<Violation> validatePassword() {
-        return noPassword().or(() -> password.equals(confirmation) ? Optional.empty() : Optional.of(Violation.DIFFERENT));
+        return noPassword()
+                .or(() -> password.equals(confirmation) ? Optional.empty() : Optional.of(Violation.DIFFERENT));
     }
 
     private Optional<Violation> validateKeys() {
@@ -94,12 +95,16 @@ record AccountForm(String name, String password, String confirmation, Set<String
             case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
             case SET_ROLES -> granting(selection.user().orElseThrow());
             case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
-            case ADD_ROLE -> List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
+            case ADD_ROLE ->
+                List.of(new AccountChange.AddRole(name), new AccountChange.GrantPermission(name, permission));
             case GRANT -> List.of(new AccountChange.GrantPermission(role, permission));
             case REVOKE ->
                 List.of(new AccountChange.RevokePermission(
                         role,
-                        selection.line().flatMap(AccountSelection.Line::permission).orElseThrow()));
+                        selection
+                                .line()
+                                .flatMap(AccountSelection.Line::permission)
+                                .orElseThrow()));
             case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(role));
         };
     }

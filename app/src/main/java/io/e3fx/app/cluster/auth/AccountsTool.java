@@ -1,19 +1,19 @@
 package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.ClusterAccounts;
-import io.e3fx.icons.Icon;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Role;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +58,10 @@ public final class AccountsTool implements Tool {
 
     /** Prompts for a user name and password without opening the Access page. */
     public static void signIn(Page page) {
-        page.cluster().session().accounts().ifPresent(accounts -> new AccountsTool(page, accounts).openDialog(Action.SIGN_IN));
+        page.cluster()
+                .session()
+                .accounts()
+                .ifPresent(accounts -> new AccountsTool(page, accounts).openDialog(Action.SIGN_IN));
     }
 
     private void openDialog(Action action) {
@@ -67,13 +70,16 @@ public final class AccountsTool implements Tool {
         if (action == Action.SIGN_IN) {
             dialog.run();
         } else {
-            page.safeguard().confirmIfProduction(page.text("accounts." + action + ".title", action.targetName(selection)), dialog);
+            page.safeguard()
+                    .confirmIfProduction(
+                            page.text("accounts." + action + ".title", action.targetName(selection)), dialog);
         }
     }
 
     private void done(Action action, AccountSelection selection, AccountForm form) {
         String name = form.name().isEmpty() ? action.targetName(selection) : form.name();
-        boolean isOwnPassword = action == Action.SET_PASSWORD && selection.currentUser().equals(Optional.of(name));
+        boolean isOwnPassword =
+                action == Action.SET_PASSWORD && selection.currentUser().equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
             page.host().reopen(as(page, form.credentials(), selection), AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {

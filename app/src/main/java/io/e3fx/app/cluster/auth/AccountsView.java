@@ -2,17 +2,17 @@ package io.e3fx.app.cluster.auth;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.app.cluster.auth.AccountSelection.DisabledReason;
+import io.e3fx.app.cluster.auth.AccountSelection.Line;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Columns;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.User;
+import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -130,8 +130,8 @@ final class AccountsView extends BorderPane implements AutoCloseable {
     }
 
     private Button button(Action action) {
-        Button button =
-                Nodes.button(icon(action), texts.get("accounts." + action), () -> openDialog.accept(action), Styles.SMALL);
+        Button button = Nodes.button(
+                icon(action), texts.get("accounts." + action), () -> openDialog.accept(action), Styles.SMALL);
         button.setId("accounts-" + action);
         button.setMinWidth(USE_PREF_SIZE);
         buttons.put(action, button);

@@ -1,14 +1,14 @@
 package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
+import io.e3fx.app.session.ClusterAccounts;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.ClusterAccounts;
-import io.e3fx.app.session.connection.Polling;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.User;
 import java.time.Duration;
@@ -75,12 +75,14 @@ public final class AccountsViewModel implements AutoCloseable {
 
     void select(User user) {
         AccountSelection now = selection.get();
-        selection.set(new AccountSelection(now.accounts(), now.currentUser(), now.isReadOnly(), Optional.of(user), now.line()));
+        selection.set(new AccountSelection(
+                now.accounts(), now.currentUser(), now.isReadOnly(), Optional.of(user), now.line()));
     }
 
     void select(Line line) {
         AccountSelection now = selection.get();
-        selection.set(new AccountSelection(now.accounts(), now.currentUser(), now.isReadOnly(), now.user(), Optional.of(line)));
+        selection.set(new AccountSelection(
+                now.accounts(), now.currentUser(), now.isReadOnly(), now.user(), Optional.of(line)));
     }
 
     void apply(List<AccountChange> changes, Runnable done, Consumer<EtcdException> failed) {

@@ -2,8 +2,8 @@ package io.e3fx.app.cluster.auth;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;

@@ -37,7 +37,8 @@ final class FindingsView extends VBox {
             case WARNING -> Banner.Tone.WARNING;
             case UNCHECKED, INFO -> Banner.Tone.INFO;
         };
-        row.banner().display(tone, finding.title(), finding.remedy(), row.buttons().toArray(Node[]::new));
+        row.banner()
+                .display(tone, finding.title(), finding.remedy(), row.buttons().toArray(Node[]::new));
         return row.banner();
     }
 }

@@ -1,11 +1,11 @@
 package io.e3fx.app.cluster.health;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.ConnectionStatus;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberFacts;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package io.e3fx.app.cluster.health;
 
-import io.e3fx.app.ui.EmptyState;
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.cluster.health.KeyComparison.Column;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Function;
 import javafx.geometry.Pos;

@@ -1,18 +1,18 @@
 package io.e3fx.app.cluster.health;
 
+import io.e3fx.app.cluster.health.KeyComparison.Column;
+import io.e3fx.app.session.connection.Polling;
+import io.e3fx.app.session.members.MemberReads;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
-import io.e3fx.app.cluster.health.KeyComparison.Column;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.MemberReads;
-import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.connection.Polling;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.cluster.health.Finding.Check;
 import io.e3fx.app.cluster.health.Finding.Severity;
-import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.connection.Validity;
 import io.e3fx.app.session.members.MemberFacts;
 import io.e3fx.app.session.members.MemberRoute;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.app.session.connection.Validity;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.net.URI;
 import java.time.Duration;
@@ -58,8 +58,8 @@ record Observations(
         Optional<Instant> since = history.leaderlessSince();
         if (isQuorumDenied
                 || since.filter(start -> !start.plus(MAX_ELECTION).isAfter(now)).isPresent()) {
-            int responding = names(
-                            member -> !member.isLearner() && member.observedState().isUp())
+            int responding = names(member ->
+                            !member.isLearner() && member.observedState().isUp())
                     .size();
             return Stream.of(new Finding.NoQuorum(responding, cluster.voters().size()));
         }
@@ -73,7 +73,8 @@ record Observations(
 
     /** A member that is cut off may report an alarm that was disarmed since. */
     private List<String> alarmed(Alarm.Kind kind) {
-        boolean hasLeader = !names(member -> member.observedState().isConnected()).isEmpty();
+        boolean hasLeader =
+                !names(member -> member.observedState().isConnected()).isEmpty();
         return cluster.members().stream()
                 .filter(member -> !hasLeader || member.observedState().isConnected())
                 .flatMap(member -> member.status().stream())
@@ -121,7 +122,9 @@ record Observations(
                         Stream.of(MemberRoute.Kind.values()).flatMap(this::unreachable),
                         enteredOnly(),
                         about(names(member -> member.observedState() == ObservedState.ISOLATED), Finding.Isolated::new),
-                        about(names(member -> member.observedState() == ObservedState.UNSTARTED), Finding.Unstarted::new))
+                        about(
+                                names(member -> member.observedState() == ObservedState.UNSTARTED),
+                                Finding.Unstarted::new))
                 .flatMap(Function.identity());
     }
 
@@ -168,8 +171,8 @@ record Observations(
         long due = Math.min(
                 history.dueRaftIndex(now).orElse(0), cluster.raftIndex().orElse(0));
         return cluster.members().stream()
-                .filter(member ->
-                        member.observedState().isConnected() && member.raftIndex().orElse(due) < due)
+                .filter(member -> member.observedState().isConnected()
+                        && member.raftIndex().orElse(due) < due)
                 .map(member ->
                         new Finding.Lagging(member.name(), cluster.lag(member).orElseThrow()));
     }

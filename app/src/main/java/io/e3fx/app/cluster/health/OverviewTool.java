@@ -1,8 +1,6 @@
 package io.e3fx.app.cluster.health;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.members.MemberCards;
 import io.e3fx.app.cluster.members.MembersViewModel;
@@ -10,6 +8,8 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.function.Consumer;

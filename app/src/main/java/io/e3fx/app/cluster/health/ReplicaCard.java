@@ -1,18 +1,18 @@
 package io.e3fx.app.cluster.health;
 
-import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.health.KeyComparison.Column;
 import io.e3fx.app.cluster.health.KeyComparison.Read;
 import io.e3fx.app.cluster.health.KeyComparison.Verdict;
+import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import java.util.Locale;
 import java.util.Optional;
 import javafx.geometry.Pos;

@@ -1,19 +1,19 @@
 package io.e3fx.app.cluster.leases;
 
-import io.e3fx.app.ui.EmptyState;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
@@ -70,8 +70,8 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         subscriptions.add(view::close);
         subscriptions.add(leases::close);
         subscriptions.add(page.safeguard().keysReadOnlyProperty().subscribe(view::setReadOnly));
-        subscriptions.add(
-                leases.keptAliveProperty().subscribe(keptAlive -> badge.set(keptAlive.isEmpty() ? "" : Texts.number(keptAlive.size()))));
+        subscriptions.add(leases.keptAliveProperty()
+                .subscribe(keptAlive -> badge.set(keptAlive.isEmpty() ? "" : Texts.number(keptAlive.size()))));
     }
 
     @Override
@@ -104,7 +104,9 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
                             page.context().texts(),
                             () -> {
                                 if (lease.keyCount() > 1) {
-                                    page.safeguard().confirmIfProduction(page.text("revoke.title", lease.name()), () -> revokeNow(lease));
+                                    page.safeguard()
+                                            .confirmIfProduction(
+                                                    page.text("revoke.title", lease.name()), () -> revokeNow(lease));
                                 } else {
                                     revokeNow(lease);
                                 }

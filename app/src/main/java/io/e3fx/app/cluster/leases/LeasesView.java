@@ -1,6 +1,8 @@
 package io.e3fx.app.cluster.leases;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
@@ -8,13 +10,11 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.app.ui.TtlText;
-import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.lease.Lease;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -85,9 +85,11 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
         keep.setId("leases-keep");
         keep.setTooltip(new Tooltip(texts.get("leases.keep.tooltip")));
         keep.setOnAction(_ -> selectedLease().ifPresent(this::toggle));
-        copy = Nodes.button(Icon.COPY, texts.get("leases.copy"), () -> selectedLease().ifPresent(actions::copy));
+        copy = Nodes.button(
+                Icon.COPY, texts.get("leases.copy"), () -> selectedLease().ifPresent(actions::copy));
         copy.setId("leases-copy");
-        revoke = Nodes.button(Icon.DELETE, texts.get("leases.revoke"), () -> selectedLease().ifPresent(actions::revoke));
+        revoke = Nodes.button(
+                Icon.DELETE, texts.get("leases.revoke"), () -> selectedLease().ifPresent(actions::revoke));
         revoke.setId("leases-revoke");
         table = new LeaseTable(model, texts);
         buildTable();

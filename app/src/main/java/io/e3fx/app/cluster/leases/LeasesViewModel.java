@@ -1,9 +1,9 @@
 package io.e3fx.app.cluster.leases;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.Polling;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.Scheduler;

@@ -1,11 +1,11 @@
 package io.e3fx.app.cluster.maintenance;
 
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.io.File;
 import java.nio.file.InvalidPathException;
@@ -79,7 +79,9 @@ final class MaintenanceDialog extends RequestDialog {
             case SNAPSHOT -> content().getChildren().add(fileField());
             case MOVE_LEADER -> {
                 next.getItems()
-                        .setAll(model.leaderCandidates().stream().map(ObservedMember::name).toList());
+                        .setAll(model.leaderCandidates().stream()
+                                .map(ObservedMember::name)
+                                .toList());
                 next.getSelectionModel().selectFirst();
                 next.setId("maintenance-next");
                 content().getChildren().add(field(text(".field"), next));
@@ -112,7 +114,8 @@ final class MaintenanceDialog extends RequestDialog {
                 model.leaderCandidates().stream()
                         .filter(member -> member.name().equals(next.getValue()))
                         .findFirst()
-                        .ifPresentOrElse(candidate -> start(() -> model.moveLeader(candidate)), () -> showError(text(".wrong")));
+                        .ifPresentOrElse(
+                                candidate -> start(() -> model.moveLeader(candidate)), () -> showError(text(".wrong")));
             case DISARM -> start(model::disarm);
         }
     }

@@ -1,8 +1,7 @@
 package io.e3fx.app.cluster.maintenance;
 
-import io.e3fx.app.cluster.members.MembersViewModel;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
+import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -11,6 +10,7 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,16 +1,16 @@
 package io.e3fx.app.cluster.maintenance;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
+import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Progress;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.MemberReport;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Overview;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
-import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Progress;
-import io.e3fx.app.session.maintenance.ClusterMaintenance.Overview;
-import io.e3fx.app.session.maintenance.ClusterMaintenance.MemberReport;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
 import java.util.EnumMap;
 import java.util.Map;
@@ -62,7 +62,8 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
         actions.setAlignment(Pos.CENTER_LEFT);
         actions.getStyleClass().add("tool-head");
         for (Action action : Action.values()) {
-            Button button = Nodes.button(icon(action), texts.get("maintenance." + action), () -> confirm.accept(action));
+            Button button =
+                    Nodes.button(icon(action), texts.get("maintenance." + action), () -> confirm.accept(action));
             button.setId("maintenance-" + action);
             button.setMinWidth(USE_PREF_SIZE);
             buttons.put(action, button);
@@ -145,7 +146,8 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
     }
 
     private String role(MemberReport report) {
-        boolean isLearner = report.status().filter(Maintenance.Status::isLearner).isPresent();
+        boolean isLearner =
+                report.status().filter(Maintenance.Status::isLearner).isPresent();
         return isLearner ? texts.get("maintenance.learner") : model.role(report.member());
     }
 
@@ -159,7 +161,8 @@ public final class MaintenanceView extends BorderPane implements AutoCloseable {
 
     private void showDenial(Overview overview) {
         if (overview.isRejected()) {
-            denial.display(Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
+            denial.display(
+                    Banner.Tone.INFO, texts.get("maintenance.refused"), texts.get("maintenance.refused.sentence"));
         } else {
             denial.hide();
         }

@@ -1,16 +1,16 @@
 package io.e3fx.app.cluster.maintenance;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxBatch;
-import io.e3fx.app.ui.Texts;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Overview;
-import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.maintenance.MaintenanceMembers;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
-import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.text.Sizes;
@@ -152,7 +152,8 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 overview.get().hasStatus() && !members().ready().isEmpty();
             case SNAPSHOT ->
                 overview.get().hasStatus() && !members().snapshotSources(false).isEmpty();
-            case MOVE_LEADER -> overview.get().hasStatus() && !leaderCandidates().isEmpty();
+            case MOVE_LEADER ->
+                overview.get().hasStatus() && !leaderCandidates().isEmpty();
             case DISARM -> !overview.get().alarms().isEmpty();
         };
     }

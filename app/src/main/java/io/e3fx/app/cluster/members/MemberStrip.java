@@ -1,10 +1,10 @@
 package io.e3fx.app.cluster.members;
 
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import java.time.InstantSource;
@@ -131,8 +131,8 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         if (cluster.upCount() == 0 && cluster.hasUnreachable()) {
             return texts.get("members.leaderUnknown");
         }
-        boolean isRoleUnknown =
-                cluster.members().stream().anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
+        boolean isRoleUnknown = cluster.members().stream()
+                .anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
         return texts.get(isRoleUnknown ? "members.leaderUntold" : "members.noLeader");
     }
 

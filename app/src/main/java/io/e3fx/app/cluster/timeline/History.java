@@ -1,10 +1,10 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.cluster.timeline.TimelineEvent.Elected;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

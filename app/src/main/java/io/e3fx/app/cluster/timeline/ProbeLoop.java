@@ -2,9 +2,9 @@ package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.session.members.WriteProbe;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.timeline.Palette.Ink;
+import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

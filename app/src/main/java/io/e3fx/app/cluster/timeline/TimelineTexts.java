@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.text.Sizes;
 import java.time.Instant;
 import java.time.ZoneId;

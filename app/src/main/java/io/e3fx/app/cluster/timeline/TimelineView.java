@@ -1,8 +1,8 @@
 package io.e3fx.app.cluster.timeline;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Nodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

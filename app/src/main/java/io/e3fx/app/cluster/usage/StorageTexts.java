@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.usage;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.launcher.usage.Space;

@@ -1,17 +1,17 @@
 package io.e3fx.app.cluster.usage;
 
-import io.e3fx.app.ui.EmptyState;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.SnapshotUsage;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.e3fx.app.cluster.usage;
 
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Bytes;
+import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.UsageNode;
 import io.e3fx.text.Sizes;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.e3fx.app.connect.snapshot;
 
+import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
-import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.icons.Icon;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;

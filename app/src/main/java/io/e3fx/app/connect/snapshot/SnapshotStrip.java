@@ -1,12 +1,12 @@
 package io.e3fx.app.connect.snapshot;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.session.SnapshotSummary;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
 import javafx.geometry.Pos;
@@ -59,7 +59,8 @@ public final class SnapshotStrip extends VBox {
         if (!snapshot.hasHash()) {
             Banner warning = new Banner();
             warning.setId("snapshot-unverified");
-            warning.display(Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
+            warning.display(
+                    Banner.Tone.WARNING, texts.get("snapshot.noHash.title"), texts.get("snapshot.noHash.sentence"));
             getChildren().add(warning);
         }
     }

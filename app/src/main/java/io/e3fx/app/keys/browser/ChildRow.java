@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.browser;
 
+import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;

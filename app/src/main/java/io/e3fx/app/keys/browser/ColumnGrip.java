@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.app.ui.Texts;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.geometry.Orientation;

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.browser;
 
+import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.app.ui.Nodes;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;

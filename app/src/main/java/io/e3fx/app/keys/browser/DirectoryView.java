@@ -1,19 +1,19 @@
 package io.e3fx.app.keys.browser;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.RowPreviews;
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -158,7 +158,8 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Nodes.show(children, !now.isEmpty());
         Nodes.show(empty, now.isEmpty());
         if (loaded.isPresent()) {
-            empty.display(Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
+            empty.display(
+                    Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
         } else {
             empty.display(Icon.STARTING, texts.get("tree.loading"), "");
         }

@@ -58,7 +58,8 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         list = new LinesPane(() -> new KeyCell(texts, clock, new Cells()));
         list.setId("key-tree");
         list.setAccessibleText(texts.get("tree.accessible"));
-        list.addEventFilter(KeyEvent.KEY_PRESSED, new TreeKeyBindings(model, list::visibleLineCount, this::openKey)::pressed);
+        list.addEventFilter(
+                KeyEvent.KEY_PRESSED, new TreeKeyBindings(model, list::visibleLineCount, this::openKey)::pressed);
         setCenter(list);
         subscriptions.add(model.linesProperty().subscribe(list::show));
         subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));

@@ -79,7 +79,8 @@ final class TreeKeyBindings {
         int there = Math.clamp(index, 0, model.linesProperty().get().size() - 1);
         lastIndex = there;
         model.selectLine(
-                line(there).id(), press.isShiftDown() ? KeyTreeViewModel.SelectMode.EXTEND : KeyTreeViewModel.SelectMode.ONLY);
+                line(there).id(),
+                press.isShiftDown() ? KeyTreeViewModel.SelectMode.EXTEND : KeyTreeViewModel.SelectMode.ONLY);
         return true;
     }
 

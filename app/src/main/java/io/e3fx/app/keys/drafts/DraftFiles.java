@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.drafts;
 
+import io.e3fx.client.Key;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
 import io.e3fx.files.Folders;
-import io.e3fx.client.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

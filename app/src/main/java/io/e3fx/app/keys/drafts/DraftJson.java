@@ -1,12 +1,12 @@
 package io.e3fx.app.keys.drafts;
 
-import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.app.session.connection.Format1;
-import io.e3fx.json.JsonObject;
-import io.e3fx.json.JsonStyle;
+import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

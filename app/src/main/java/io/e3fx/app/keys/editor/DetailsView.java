@@ -1,12 +1,12 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.kv.KeyNode;
 import java.util.List;
 import java.util.Optional;

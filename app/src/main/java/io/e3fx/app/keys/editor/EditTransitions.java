@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Comparing;
 import io.e3fx.app.keys.editor.EditState.Editing;
 import io.e3fx.app.keys.editor.EditState.Gone;
@@ -7,17 +8,16 @@ import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.keys.editor.EditState.Loading;
 import io.e3fx.app.keys.editor.EditState.Note;
 import io.e3fx.app.keys.editor.EditState.Nothing;
-import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Resolving;
 import io.e3fx.app.keys.editor.EditState.Saving;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditState.Unreadable;
+import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Viewing;
-import io.e3fx.app.format.ValueWarning;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
 import java.util.Optional;
 

@@ -1,18 +1,18 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.keys.editor.EditState.Note;
-import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.keys.editor.EditState.Note;
+import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.keyspace.syntax.Format;
-import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
@@ -164,7 +164,8 @@ final class EditorBanner {
         banner.display(
                 Banner.Tone.DANGER,
                 texts.get((changeSource.isPresent() ? "banner.ownRemoved" : causeText) + ".title"),
-                changeSource.map(words -> texts.get("banner.ownRemoved.sentence", words))
+                changeSource
+                        .map(words -> texts.get("banner.ownRemoved.sentence", words))
                         .orElseGet(() -> texts.get("banner.removed.sentence")),
                 small(texts.get("banner.createAgain"), model::recreate, Styles.ACCENT),
                 small(texts.get("banner.discard"), model::revert));
@@ -177,11 +178,15 @@ final class EditorBanner {
         banner.display(
                 isConflict ? Banner.Tone.DANGER : Banner.Tone.WARNING,
                 texts.get(what + (changeSource.isPresent() ? ".own" : ".title"), Texts.number(now.modRevision())),
-                changeSource.map(words -> ownChangeMessage(editing, now, words)).orElseGet(() -> texts.get(what + ".sentence")),
+                changeSource
+                        .map(words -> ownChangeMessage(editing, now, words))
+                        .orElseGet(() -> texts.get(what + ".sentence")),
                 small(texts.get("banner.showTheirs"), pages::showTheirChange),
                 mergeButton(editing, now),
                 small(texts.get("banner.keepMine"), model::keepMine),
-                small(texts.get(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs"), model::takeTheirs));
+                small(
+                        texts.get(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs"),
+                        model::takeTheirs));
     }
 
     private String ownChangeMessage(EditState.Editing editing, KeyNode now, String changeSource) {

@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
-import io.e3fx.app.ui.diff.MergeProgress;
-import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.diff.MergeProgress;
+import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;

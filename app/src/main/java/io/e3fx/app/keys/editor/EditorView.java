@@ -1,22 +1,22 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.diff.ComparisonView;
-import io.e3fx.app.ui.diff.MergeView;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.ui.diff.MergeView;
 import io.e3fx.app.ui.value.Finder;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.app.ui.value.ValuePane;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
@@ -204,7 +204,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             comparison.show(
                     texts.get(
-                            own.changeSource(theirs.key(), theirs.modRevision()).isPresent() ? "compare.own" : "compare.theirs",
+                            own.changeSource(theirs.key(), theirs.modRevision()).isPresent()
+                                    ? "compare.own"
+                                    : "compare.theirs",
                             Texts.number(theirs.modRevision())),
                     text,
                     theirs.value().orElse(Bytes.EMPTY));

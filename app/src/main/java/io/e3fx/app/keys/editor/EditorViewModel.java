@@ -5,15 +5,15 @@ import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
 import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
@@ -188,7 +188,8 @@ public final class EditorViewModel {
     public void keepOpen(Collection<Key> paths) {
         open = Set.copyOf(paths);
         retained.entrySet()
-                .removeIf(entry -> stateToRetain(entry.getKey(), entry.getValue()).isEmpty());
+                .removeIf(
+                        entry -> stateToRetain(entry.getKey(), entry.getValue()).isEmpty());
     }
 
     /**
@@ -235,7 +236,9 @@ public final class EditorViewModel {
     public void type(Bytes draft) {
         boolean hasShownDraft = draftKeys().stream().anyMatch(this::isShown);
         handleShown(
-                isElsewhere() && !hasShownDraft ? new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE) : new Input.Typed(draft));
+                isElsewhere() && !hasShownDraft
+                        ? new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE)
+                        : new Input.Typed(draft));
     }
 
     private boolean isElsewhere() {
@@ -408,8 +411,8 @@ public final class EditorViewModel {
     private Ttl remaining(KeyNode base) {
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))
-                .flatMap(left -> Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left)
-                        .time()));
+                .flatMap(left ->
+                        Ttl.of(left.compareTo(MIN_TTL) < 0 ? MIN_TTL : left).time()));
     }
 
     /** Applies the input to the key's displayed or retained state. Does nothing if the key has neither. */
@@ -418,7 +421,9 @@ public final class EditorViewModel {
             handleShown(input);
         } else if (retained.containsKey(key)) {
             retained.computeIfPresent(
-                    key, (_, retainedState) -> stateToRetain(key, retainedState.next(input)).orElse(null));
+                    key,
+                    (_, retainedState) ->
+                            stateToRetain(key, retainedState.next(input)).orElse(null));
             publishDrafts();
         }
     }

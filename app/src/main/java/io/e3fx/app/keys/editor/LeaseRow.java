@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.lease.Lease;
@@ -90,9 +90,7 @@ final class LeaseRow extends PropertyLine {
     /** Polls a short lease more often, so that it does not appear to expire while it is being renewed. */
     private Duration interval(Lease response) {
         Duration half = Duration.between(clock.instant(), response.expiration()).dividedBy(2);
-        return half.compareTo(INTERVAL) > 0
-                ? INTERVAL
-                : half.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : half;
+        return half.compareTo(INTERVAL) > 0 ? INTERVAL : half.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : half;
     }
 
     private void found(Optional<Lease> newLease) {

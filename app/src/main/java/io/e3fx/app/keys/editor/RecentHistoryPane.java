@@ -2,15 +2,15 @@ package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.session.history.RecentVersions;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.history.PastRevisions;
-import io.e3fx.app.session.history.RecentVersions;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;

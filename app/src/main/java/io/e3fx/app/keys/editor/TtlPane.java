@@ -3,20 +3,20 @@ package io.e3fx.app.keys.editor;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.editor.TtlViewModel.Notice;
 import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
+import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.app.ui.TtlText;
-import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,12 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private Duration totalTtl = Duration.ZERO;
     private boolean isStored;
 
-    public TtlPane(TtlViewModel model, Texts texts, FailureMessages failureMessages, InstantSource clock, Scheduler scheduler) {
+    public TtlPane(
+            TtlViewModel model,
+            Texts texts,
+            FailureMessages failureMessages,
+            InstantSource clock,
+            Scheduler scheduler) {
         this.model = model;
         this.texts = texts;
         this.failureMessages = failureMessages;

@@ -2,12 +2,12 @@ package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
-import io.e3fx.keyspace.plan.TtlRequests;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.keyspace.plan.TtlRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.events;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Watch;
 import java.util.Comparator;

@@ -1,9 +1,7 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.app.keys.undo.ChangesViewModel;
-import io.e3fx.app.ui.diff.ComparisonView;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.MarkedKeys;
@@ -14,11 +12,13 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.icons.Icon;
-import io.e3fx.client.kv.Event;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.v2.V2Names;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 
@@ -100,7 +100,9 @@ public final class EventsTool implements EventsView.Actions, Tool {
                         unseen.stream()
                                 .findFirst()
                                 .map(newest -> new Notice(
-                                        message(newest, unseen.size()), () -> open(newest.event()), watched::markAllSeen)));
+                                        message(newest, unseen.size()),
+                                        () -> open(newest.event()),
+                                        watched::markAllSeen)));
     }
 
     private String message(SeenEvent newest, int count) {

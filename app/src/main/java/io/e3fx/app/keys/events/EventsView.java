@@ -1,22 +1,22 @@
 package io.e3fx.app.keys.events;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.page.CoverageTexts;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Columns;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.page.CoverageTexts;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
@@ -86,7 +86,11 @@ public final class EventsView extends BorderPane implements AutoCloseable {
      * @param comparison shows an event's diff; closed with this view
      */
     public EventsView(
-            EventsViewModel model, Texts texts, FailureMessages failureMessages, Actions actions, ComparisonView comparison) {
+            EventsViewModel model,
+            Texts texts,
+            FailureMessages failureMessages,
+            Actions actions,
+            ComparisonView comparison) {
         this.texts = texts;
         this.failureMessages = failureMessages;
         this.actions = actions;

@@ -1,12 +1,12 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.Watch;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.client.kv.Event;
+import io.e3fx.app.ui.Background;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import java.time.Duration;
 import java.time.Instant;

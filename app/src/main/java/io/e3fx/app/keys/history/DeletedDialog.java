@@ -1,19 +1,19 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Latest;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.Deletion;
 import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastKeys.Deletions;
 import io.e3fx.app.session.history.PastRevisions;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,22 +1,22 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.ui.FormArea;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
@@ -71,7 +71,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         Button browse = Nodes.button(
                 Icon.HISTORY,
                 text("history.browse"),
-                () -> selected().ifPresent(
+                () -> selected()
+                        .ifPresent(
                                 change -> browse(revisions, key, change.node().modRevision())),
                 Styles.SMALL);
         browse.setId("history-browse");

@@ -1,18 +1,18 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.CoverageTexts;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.CoverageTexts;
-import io.e3fx.app.page.Page;
-import io.e3fx.app.session.history.PastRevisions;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import java.util.function.Function;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;

@@ -1,18 +1,18 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.CopyCommands;
-import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.value.ValuePane;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.icons.Icon;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -57,7 +57,8 @@ final class PastValueView extends StackPane implements AutoCloseable {
         switch (state) {
             case PastValue.None _ -> message.display(Icon.KEY, page.text("past.value.none"), "");
             case PastValue.Loading _ -> message.display(Icon.STARTING, page.text("tree.loading"), "");
-            case PastValue.Missing(var key) -> message.display(Icon.INFO, page.text("past.value.missing"), key.toString());
+            case PastValue.Missing(var key) ->
+                message.display(Icon.INFO, page.text("past.value.missing"), key.toString());
             case PastValue.Failed(var problem) ->
                 message.display(Icon.WARNING, page.text("past.value.failed"), messageText(page, problem));
             case PastValue.Found(KeyNode node)

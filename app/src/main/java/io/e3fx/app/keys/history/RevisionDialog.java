@@ -1,18 +1,18 @@
 package io.e3fx.app.keys.history;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.keys.history.RevisionViewModel.State;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.history.RevisionViewModel.State;
-import io.e3fx.app.keys.browser.KeyTreeView;
-import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.history.PastRevisions;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;

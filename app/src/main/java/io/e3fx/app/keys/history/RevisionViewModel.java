@@ -1,14 +1,14 @@
 package io.e3fx.app.keys.history;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.history.PastRevisions.Availability;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyAccess;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

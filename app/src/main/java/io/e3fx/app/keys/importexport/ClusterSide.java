@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Planner.Scope;

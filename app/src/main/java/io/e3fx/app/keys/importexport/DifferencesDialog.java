@@ -1,14 +1,14 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
+import io.e3fx.app.keys.operations.PlanWarnings;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.operations.PlanWarnings;
-import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;

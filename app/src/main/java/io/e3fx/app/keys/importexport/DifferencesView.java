@@ -1,22 +1,22 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.keys.undo.ChangeTexts;
-import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.Row;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
-import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.ui.Columns;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.text.Durations;
 import java.util.Optional;
 import java.util.function.Function;
@@ -94,7 +94,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 .add(column("wanted", 145, row -> preview(row.difference().wanted())));
         table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.SPACE) {
-                selected().filter(row -> row.difference().kind().isApplicable())
+                selected()
+                        .filter(row -> row.difference().kind().isApplicable())
                         .ifPresent(row -> row.included().set(!row.included().get()));
                 press.consume();
             }

@@ -2,13 +2,13 @@ package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.client.EtcdException;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.client.EtcdException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
-import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -11,13 +11,13 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.plan.Planner.Scope;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
-import io.e3fx.client.Key;
 import java.util.List;
 
 /** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */

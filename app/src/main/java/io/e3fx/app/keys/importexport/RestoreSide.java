@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Planner;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,15 +1,10 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
@@ -17,6 +12,11 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
 import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.control.Label;
@@ -207,7 +207,8 @@ final class DeleteDialog extends RequestDialog {
                         conflict.current().isPresent()
                                 ? context.texts().get("delete.conflict")
                                 : context.texts().get("problem.100", conflict.key()));
-            case WriteOutcome.Rejected notDone -> showError(context.failureMessages().apply(notDone.failure()));
+            case WriteOutcome.Rejected notDone ->
+                showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown _ -> showError(context.texts().get("problem.unknown"));
         }
     }

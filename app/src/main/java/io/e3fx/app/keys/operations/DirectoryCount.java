@@ -1,14 +1,14 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.keyspace.undo.JournalLimits;
-import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.TooLargeException;
+import io.e3fx.keyspace.undo.JournalLimits;
+import io.e3fx.keyspace.v2.V2Destination;
 import java.util.Optional;
 
 /** The number of keys that a directory delete removes, for the confirmation. Immutable. */

@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.ui.Background;
-import io.e3fx.files.Folders;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

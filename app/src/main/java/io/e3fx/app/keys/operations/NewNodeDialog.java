@@ -1,24 +1,24 @@
 package io.e3fx.app.keys.operations;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.TtlText;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.v2.V2Writes;
-import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.LocalFiles;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.lease.Lease;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.LocalFiles;
 import java.io.File;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -161,7 +161,8 @@ public final class NewNodeDialog extends RequestDialog {
                 onCreated.accept(event.node().key());
             }
             case WriteOutcome.Conflict conflict -> showError(context.texts().get("problem.105", conflict.key()));
-            case WriteOutcome.Rejected notDone -> showError(context.failureMessages().apply(notDone.failure()));
+            case WriteOutcome.Rejected notDone ->
+                showError(context.failureMessages().apply(notDone.failure()));
             case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
         }
     }

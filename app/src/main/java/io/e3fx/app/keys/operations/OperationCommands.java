@@ -1,19 +1,24 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.keys.undo.UndoCommands;
-import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.plan.FileImportPlanner;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -29,11 +34,6 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -236,7 +236,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Runs a job as a task and records all its changes as one journal entry. */
     public void run(TaskLabel label, KeyTally planned, Function<KeyAccess, Job> work, Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
-            page.safeguard().confirmIfProduction(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
+            page.safeguard()
+                    .confirmIfProduction(texts.confirmation(label, planned), () -> start(label, work, whenAllDone));
         }
     }
 
@@ -281,7 +282,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     private void rename() {
         selected().stream()
                 .findFirst()
-                .ifPresent(path -> showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
+                .ifPresent(path ->
+                        showTransferDialog(new TransferDialog.Request(Activity.MOVE, List.of(path), path, false)));
     }
 
     private void duplicate() {

@@ -1,7 +1,5 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.files.Folders;
-import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -9,6 +7,8 @@ import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.files.Folders;
+import io.e3fx.keyspace.formats.UserFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;

@@ -1,12 +1,12 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Transfer;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.TooLargeException;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,11 +1,13 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
@@ -13,8 +15,6 @@ import io.e3fx.keyspace.plan.Transfer;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.TtlText;
-import io.e3fx.app.page.PageContext;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRun.Change;
 import io.e3fx.keyspace.plan.TtlRun.Notice;
-import io.e3fx.client.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -1,25 +1,25 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.app.ui.ChoiceNames;
-import io.e3fx.app.ui.FormArea;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.keys.operations.WriteForm.Flag;
 import io.e3fx.app.keys.operations.WriteForm.Method;
 import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.ChoiceNames;
+import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.v2.ConflictText;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.icons.Icon;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -231,7 +231,8 @@ final class WriteDialog extends RequestDialog {
         switch (result) {
             case WriteOutcome.Applied(Event event) -> response.setText(describe(event));
             case WriteOutcome.Conflict _ ->
-                showError(conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
+                showError(
+                        conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
             case WriteOutcome.Rejected(var problem) ->
                 showError(page.context().failureMessages().apply(problem));
             case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));

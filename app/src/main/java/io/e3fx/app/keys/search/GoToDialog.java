@@ -1,16 +1,16 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.page.MarkedKeys;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.keys.tree.KeyTree;
-import io.e3fx.app.page.MarkedKeys;
-import io.e3fx.app.page.Page;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

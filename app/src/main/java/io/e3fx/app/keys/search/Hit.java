@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.search;
 
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.Optional;

@@ -134,7 +134,9 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
 
     private static String preview(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
-        return ByteKind.of(value) == ByteKind.GZIP ? TreeEntry.valuePreview(readable(node)) : TreeEntry.valuePreview(value);
+        return ByteKind.of(value) == ByteKind.GZIP
+                ? TreeEntry.valuePreview(readable(node))
+                : TreeEntry.valuePreview(value);
     }
 
     /** Returns the text to search: the value, decoded as it is for display. */

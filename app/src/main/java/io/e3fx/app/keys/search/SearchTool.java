@@ -9,9 +9,9 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRun;
-import io.e3fx.client.Key;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package io.e3fx.app.keys.search;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.search.SearchViewModel.State;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
-import io.e3fx.app.keys.search.SearchViewModel.State;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +89,8 @@ public final class SearchView extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Creates the view. Closing it also closes the model. */
-    public SearchView(SearchViewModel model, Texts texts, FailureMessages failureMessages, Actions actions, Scheduler clock) {
+    public SearchView(
+            SearchViewModel model, Texts texts, FailureMessages failureMessages, Actions actions, Scheduler clock) {
         this.model = model;
         this.texts = texts;
         this.failureMessages = failureMessages;

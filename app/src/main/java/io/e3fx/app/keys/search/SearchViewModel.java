@@ -1,14 +1,14 @@
 package io.e3fx.app.keys.search;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxBatch;
-import io.e3fx.app.keys.tree.LeaseExpirations;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.Search.Update;
+import io.e3fx.app.keys.tree.LeaseExpirations;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxBatch;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.e3fx.app.keys.tabs;
 
 import io.e3fx.app.keys.editor.DraftsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import javafx.beans.property.StringProperty;
 

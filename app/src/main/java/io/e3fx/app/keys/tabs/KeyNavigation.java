@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.tabs;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;

@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.tabs;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.tabs;
 
 import io.e3fx.app.keys.editor.EditorViewModel;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.ui.Subscriptions;
 import java.util.Optional;
 import javafx.util.Subscription;
 

@@ -75,7 +75,10 @@ final class DirectoryContents {
     }
 
     private TreeRow.Reason filteredReason() {
-        return filtering.result().filter(result -> result.matched().unread() > 0).isPresent()
+        return filtering
+                        .result()
+                        .filter(result -> result.matched().unread() > 0)
+                        .isPresent()
                 ? TreeRow.Reason.FILTERED_SO_FAR
                 : TreeRow.Reason.FILTERED;
     }

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.v2.V2Names;
 import java.util.ArrayList;
 import java.util.Collection;

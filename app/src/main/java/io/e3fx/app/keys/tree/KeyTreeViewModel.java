@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyAccess.Lookup;
 import io.e3fx.client.kv.KeyNode;
@@ -95,7 +95,8 @@ public final class KeyTreeViewModel {
         this.failureMessages = failureMessages;
         source = new TreeSource(access);
         loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded, this::notLoaded);
-        rereads = new Rereads(source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
+        rereads = new Rereads(
+                source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
         previews = new RowPreviews(
                 source,
                 background,
@@ -359,7 +360,8 @@ public final class KeyTreeViewModel {
             tree.set(step.tree());
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
-            if (tree.get().directory(top).isEmpty() && !contents.withPlaceholders().contains(top)) {
+            if (tree.get().directory(top).isEmpty()
+                    && !contents.withPlaceholders().contains(top)) {
                 ensureLoaded(top);
             }
         }

@@ -92,7 +92,8 @@ public record TreeEntry(
 
     /** The start of a value in one line, or the summary of a Kubernetes value; empty for other binary data. */
     public static String valuePreview(Bytes value) {
-        return valuePreview(ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
+        return valuePreview(
+                ByteKind.summary(value).orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : ""));
     }
 
     /** The start of a text in one line, with each run of whitespace as one space. */

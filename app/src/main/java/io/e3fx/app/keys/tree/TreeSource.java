@@ -2,10 +2,10 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
-import io.e3fx.client.Retries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

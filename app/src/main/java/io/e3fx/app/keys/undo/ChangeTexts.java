@@ -1,7 +1,9 @@
 package io.e3fx.app.keys.undo;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -10,8 +12,6 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
-import io.e3fx.client.ClientException;
-import io.e3fx.client.EtcdException;
 
 /** Localized descriptions of changes, tasks and failures. Immutable. */
 public final class ChangeTexts {

@@ -1,14 +1,14 @@
 package io.e3fx.app.keys.undo;
 
-import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.stage.Window;

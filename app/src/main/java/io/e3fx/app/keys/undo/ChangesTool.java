@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.undo;
 
-import io.e3fx.app.ui.diff.ComparisonView;
-import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
@@ -9,13 +8,14 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.copyas.RequestText.Program;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.text.UndoableText;
-import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
+import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import java.util.List;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;

@@ -1,12 +1,12 @@
 package io.e3fx.app.keys.undo;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.Columns;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.undo.Journal;
@@ -158,8 +158,8 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         undo.setDisable(selected.filter(
                         entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
                 .isEmpty());
-        redo.setDisable(
-                selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE)).isEmpty());
+        redo.setDisable(selected.filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
+                .isEmpty());
     }
 
     private void undoOrRedo(Direction direction) {

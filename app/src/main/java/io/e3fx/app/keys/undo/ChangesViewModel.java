@@ -1,6 +1,10 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.ui.Background;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal;
@@ -11,10 +15,6 @@ import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.keyspace.undo.OwnWrites;
 import io.e3fx.keyspace.undo.UndoRun;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.transport.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -75,7 +75,12 @@ public final class ChangesViewModel {
         journalHolder = new JournalHolder(limits, this::changed);
         journal = new ReadOnlyObjectWrapper<>(journalHolder.journal());
         keys = new JournaledKeys(
-                cluster, journalHolder, limits, clock, event -> background.mailbox().post(() -> silent.accept(event)), own);
+                cluster,
+                journalHolder,
+                limits,
+                clock,
+                event -> background.mailbox().post(() -> silent.accept(event)),
+                own);
     }
 
     /** Returns access to the cluster's keys that records every write in the journal. */
@@ -98,7 +103,8 @@ public final class ChangesViewModel {
     public void undoOrRedoNext(Direction direction, Prompts prompts) {
         Journal now = journalHolder.journal();
         Optional<JournalEntry> next = direction == Direction.UNDO ? now.nextUndo() : now.nextRedo();
-        next.ifPresentOrElse(entry -> undoOrRedo(entry.number(), direction, prompts), () -> prompts.showNothingToDo(direction));
+        next.ifPresentOrElse(
+                entry -> undoOrRedo(entry.number(), direction, prompts), () -> prompts.showNothingToDo(direction));
     }
 
     /** Undoes or redoes an entry. Does nothing while another undo or redo is running. */

@@ -1,20 +1,20 @@
 package io.e3fx.app.keys.undo;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.copyas.RequestText.Program;
-import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
-import io.e3fx.keyspace.undo.Change;
-import io.e3fx.keyspace.undo.JournalEntry;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.undo.Change;
+import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.text.Durations;
 import java.util.Optional;
 import javafx.geometry.Pos;

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.page.Page;
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -8,7 +9,6 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.UndoRun;
-import io.e3fx.client.Key;
 import java.util.List;
 
 /** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
@@ -62,7 +62,8 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
         String subject = entry.single().isPresent() ? entry.label().subject() : texts.task(entry.label());
         if (report.isAllDone()) {
             String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
-            page.host().toast(entry.single().isPresent() ? done : page.text("tasks.summary", done, texts.report(report)));
+            page.host()
+                    .toast(entry.single().isPresent() ? done : page.text("tasks.summary", done, texts.report(report)));
         } else if (report.totalCount() == 1 && report.failures().size() == 1) {
             showResult(subject, report.failures().getFirst());
         } else {

@@ -65,9 +65,11 @@ record ExperimentTexts(Texts texts, Function<ClusterException, String> problems)
                         Banner.Tone.DANGER,
                         get("failed"),
                         cause instanceof ClusterException failure ? problems.apply(failure) : cause.toString());
-            case Outcome.ClusterStopped() -> banner.display(Banner.Tone.WARNING, get("cancelled"), get("clusterStopped"));
+            case Outcome.ClusterStopped() ->
+                banner.display(Banner.Tone.WARNING, get("cancelled"), get("clusterStopped"));
             case Outcome.NotHealed(var members) ->
-                banner.display(Banner.Tone.DANGER, get("notHealed"), get("notHealed.sentence", String.join(", ", members)));
+                banner.display(
+                        Banner.Tone.DANGER, get("notHealed"), get("notHealed.sentence", String.join(", ", members)));
             case Outcome.Rejected(var reason, var subjects) ->
                 banner.display(
                         Banner.Tone.WARNING,

@@ -1,12 +1,12 @@
 package io.e3fx.app.local.logs;
 
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import java.io.IOException;
 import java.util.List;

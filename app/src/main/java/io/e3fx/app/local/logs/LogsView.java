@@ -1,11 +1,11 @@
 package io.e3fx.app.local.logs;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.cluster.members.MembersViewModel;
-import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;

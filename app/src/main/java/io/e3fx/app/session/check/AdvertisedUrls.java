@@ -5,9 +5,9 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberLocator;
 import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
 

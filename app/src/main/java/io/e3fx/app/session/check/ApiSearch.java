@@ -4,11 +4,11 @@ import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FirstChild;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.ClusterClient;
 import java.util.Optional;
 
 /** Detects whether to open a cluster with the v2 or the v3 API. Stateless. */

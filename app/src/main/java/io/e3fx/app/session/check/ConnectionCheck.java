@@ -9,16 +9,16 @@ import io.e3fx.app.ssh.SshTunnel;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.cluster.Member;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import java.io.IOException;
@@ -74,7 +74,10 @@ public final class ConnectionCheck {
 
     /** Creates a check with a custom connect and response timeout. */
     ConnectionCheck(
-            ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress, Duration stepLimit) {
+            ConnectionSettings access,
+            InstantSource clock,
+            Consumer<? super CheckResult> progress,
+            Duration stepLimit) {
         this.stepLimit = stepLimit;
         this.access = access;
         this.endpoint = access.endpoints().getFirst();

@@ -2,8 +2,8 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.snapshot.SnapshotIndex;

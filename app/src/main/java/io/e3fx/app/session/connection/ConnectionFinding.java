@@ -1,8 +1,8 @@
 package io.e3fx.app.session.connection;
 
 import io.e3fx.app.ssh.SshFailure;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

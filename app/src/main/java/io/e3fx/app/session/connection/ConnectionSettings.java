@@ -2,20 +2,20 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.SshTunnel;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.Environment;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
+import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
-import io.e3fx.client.tls.TlsFiles;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -111,7 +111,8 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings with(AddressMap other) {
-        return new ConnectionSettings(endpoints, credentials, tls, other, start, api, cautions, separator, ssh, environment);
+        return new ConnectionSettings(
+                endpoints, credentials, tls, other, start, api, cautions, separator, ssh, environment);
     }
 
     /** Returns a copy with the given endpoint first. */
@@ -137,7 +138,8 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings in(Environment other) {
-        return new ConnectionSettings(endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, other);
+        return new ConnectionSettings(
+                endpoints, credentials, tls, addresses, start, api, cautions, separator, ssh, other);
     }
 
     public Scheduler scheduler() {
@@ -204,7 +206,8 @@ public record ConnectionSettings(
     public ConnectionSettings with(WriteCaution caution) {
         Set<WriteCaution> more = EnumSet.of(caution);
         more.addAll(cautions);
-        return new ConnectionSettings(endpoints, credentials, tls, addresses, start, api, more, separator, ssh, environment);
+        return new ConnectionSettings(
+                endpoints, credentials, tls, addresses, start, api, more, separator, ssh, environment);
     }
 
     /** The start directory; in the v2 API always a path with slashes. */

@@ -1,14 +1,14 @@
 package io.e3fx.app.session.connection;
 
 import io.e3fx.app.session.v2.V2ErrorTexts;
-import io.e3fx.keyspace.task.Messages;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.FailureText;
-import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.keyspace.task.Messages;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

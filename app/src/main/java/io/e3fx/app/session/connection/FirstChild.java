@@ -1,11 +1,11 @@
 package io.e3fx.app.session.connection;
 
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
-import io.e3fx.client.RejectedException;
 import java.util.Optional;
 
 /** Reads a directory as far as its first child. */

@@ -1,9 +1,9 @@
 package io.e3fx.app.session.connection;
 
+import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.Tunnel;
-import io.e3fx.client.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,8 +2,8 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.util.ArrayList;
 import java.util.HashMap;

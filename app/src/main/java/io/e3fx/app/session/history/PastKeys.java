@@ -1,9 +1,9 @@
 package io.e3fx.app.session.history;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyHistory.Coverage;

@@ -1,16 +1,16 @@
 package io.e3fx.app.session.maintenance;
 
-import io.e3fx.app.session.members.ObservedMember;
 import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
 
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
-import io.e3fx.files.AtomicFile;
+import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.files.AtomicFile;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -94,7 +94,8 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
     }
 
     /** Returns false if the download was cancelled. */
-    private boolean download(ObservedMember member, Path target) throws EtcdException, IOException, InterruptedException {
+    private boolean download(ObservedMember member, Path target)
+            throws EtcdException, IOException, InterruptedException {
         try (AtomicFile partial = AtomicFile.open(target)) {
             OutputStream out = partial.out();
             AtomicLong written = new AtomicLong();

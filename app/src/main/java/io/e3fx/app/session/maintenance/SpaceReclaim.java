@@ -1,17 +1,17 @@
 package io.e3fx.app.session.maintenance;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
 import static io.e3fx.app.session.maintenance.ClusterMaintenance.endpoint;
 
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Quotas;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
-import io.e3fx.client.RejectedException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,11 +1,11 @@
 package io.e3fx.app.session.members;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.v3.V3Client;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,8 @@ public record MemberData(Endpoint endpoint, long revision, KeyAccess keys) {
         MemberData newest() throws EtcdException, InterruptedException;
     }
 
-    public static MemberData newest(V3Client client, ConnectionSettings access) throws EtcdException, InterruptedException {
+    public static MemberData newest(V3Client client, ConnectionSettings access)
+            throws EtcdException, InterruptedException {
         List<Endpoint> endpoints = client.endpoints();
         Map<Endpoint, EtcdException> failures = new ConcurrentHashMap<>();
         List<Optional<MemberData>> responses = FanOut.poll(access.scheduler(), endpoints, endpoint -> {

@@ -3,10 +3,10 @@ package io.e3fx.app.session.members;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Hosts;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller.Response;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +45,8 @@ public final class MemberLocator {
      *
      * @param address where the member responds; otherwise its last known or user-entered address
      */
-    public record Location(Member member, Optional<Endpoint> address, Optional<Response> response, MemberRoute.Kind route) {}
+    public record Location(
+            Member member, Optional<Endpoint> address, Optional<Response> response, MemberRoute.Kind route) {}
 
     /**
      * The result of one round of probes.
@@ -210,7 +211,9 @@ public final class MemberLocator {
         if (!candidates.addresses().isEmpty()) {
             return MemberRoute.Kind.ADVERTISED;
         }
-        return advertised.stream().anyMatch(access::allowsEndpoint) ? MemberRoute.Kind.AMBIGUOUS : MemberRoute.Kind.UNSUPPORTED;
+        return advertised.stream().anyMatch(access::allowsEndpoint)
+                ? MemberRoute.Kind.AMBIGUOUS
+                : MemberRoute.Kind.UNSUPPORTED;
     }
 
     private boolean leadsTo(Endpoint url, Endpoint entered) {

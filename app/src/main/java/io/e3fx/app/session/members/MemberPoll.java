@@ -1,21 +1,21 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.app.session.connection.ConnectionSettings;
 import static java.util.function.Predicate.not;
 
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberLocator.Location;
 import io.e3fx.app.session.members.MemberLocator.Round;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.FanOut;
-import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.Reply;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.Reply;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

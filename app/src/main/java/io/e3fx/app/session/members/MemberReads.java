@@ -1,13 +1,13 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.e3fx.app.session.members;
 
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.transport.Endpoint;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +77,8 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     }
 
     public int upCount() {
-        return (int) members.stream().filter(member -> member.observedState().isUp()).count();
+        return (int)
+                members.stream().filter(member -> member.observedState().isUp()).count();
     }
 
     /** By how many Raft entries a member trails the one that is furthest ahead; absent if its index is unknown. */
@@ -110,9 +111,10 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
     public ObservedCluster withPartitioned(Set<String> names) {
         return new ObservedCluster(
                 members.stream()
-                        .map(member -> member.observedState() == ObservedState.LEADERLESS && names.contains(member.name())
-                                ? member.with(ObservedState.ISOLATED)
-                                : member)
+                        .map(member ->
+                                member.observedState() == ObservedState.LEADERLESS && names.contains(member.name())
+                                        ? member.with(ObservedState.ISOLATED)
+                                        : member)
                         .toList(),
                 problem);
     }

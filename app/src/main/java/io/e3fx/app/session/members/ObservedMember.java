@@ -1,7 +1,7 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.maintenance.Maintenance;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,8 +4,8 @@ import io.e3fx.app.session.members.MemberLocator.Location;
 import io.e3fx.app.session.members.MemberLocator.Round;
 import io.e3fx.app.session.members.MemberRoute.Report;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -33,12 +33,13 @@ final class SilentMembers {
     }
 
     /** May block. */
-    List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round) throws InterruptedException {
+    List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round)
+            throws InterruptedException {
         Optional<ObservedMember> witness = responding
                 .leader()
                 .or(() -> responding.members().stream()
-                        .max(Comparator.comparing(
-                                        (ObservedMember member) -> member.observedState().isConnected())
+                        .max(Comparator.comparing((ObservedMember member) ->
+                                        member.observedState().isConnected())
                                 .thenComparingLong(member -> member.raftTerm().orElse(0))));
         Optional<Endpoint> address = witness.flatMap(ObservedMember::clientUrl).map(Endpoint::new);
         Optional<String> leaderId = address.flatMap(round::at)

@@ -1,9 +1,9 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.transport.Endpoint;
 
 /** Looks for proof that an advertised address leads to a twin: a separate cluster with the same IDs. Thread-safe. */
 @FunctionalInterface

@@ -1,7 +1,7 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.e3fx.app.session.requests;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

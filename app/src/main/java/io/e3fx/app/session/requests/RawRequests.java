@@ -1,9 +1,9 @@
 package io.e3fx.app.session.requests;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.v2.V2Client;
 import java.time.Duration;
 import java.util.Optional;

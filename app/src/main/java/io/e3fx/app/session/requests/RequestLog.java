@@ -1,9 +1,9 @@
 package io.e3fx.app.session.requests;
 
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.transport.RequestListener;
-import io.e3fx.client.http.RawRequest;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.connect.Connection;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.keys.browser.ColumnWidths;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.keys.tabs.OpenTabs;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Background;
 import io.e3fx.client.ApiVersion;
 import java.io.IOException;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.keys.undo.WindowChanges;
-import io.e3fx.app.keys.editor.EditState;
-import io.e3fx.app.keys.editor.EditorView;
-import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.browser.DirectoryView;
+import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.keys.editor.EditorView;
+import io.e3fx.app.keys.undo.WindowChanges;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import java.util.Optional;

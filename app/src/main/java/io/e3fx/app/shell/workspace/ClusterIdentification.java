@@ -1,11 +1,11 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.shell.settings.KnownClusters;
-import io.e3fx.app.shell.settings.SettingsStore;
-import io.e3fx.app.page.ConnectionStatus;
-import io.e3fx.app.page.Page;
 import io.e3fx.app.keys.tabs.RestoredDrafts;
 import io.e3fx.app.keys.tabs.RestoredTabs;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.shell.settings.KnownClusters;
+import io.e3fx.app.shell.settings.SettingsStore;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.util.Subscription;
@@ -51,12 +51,14 @@ final class ClusterIdentification {
                         settingsStore.marks(id).bookmarks(),
                         now -> settingsStore.rememberMarks(
                                 id,
-                                new KnownClusters.Marks(now, settingsStore.marks(id).watched())));
+                                new KnownClusters.Marks(
+                                        now, settingsStore.marks(id).watched())));
         cluster.watched()
                 .open(
                         settingsStore.marks(id).watched(),
                         now -> settingsStore.rememberMarks(
-                                id, new KnownClusters.Marks(settingsStore.marks(id).bookmarks(), now)));
+                                id,
+                                new KnownClusters.Marks(settingsStore.marks(id).bookmarks(), now)));
     }
 
     private void changed(ConnectionStatus status) {

@@ -1,16 +1,16 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.shell.settings.SettingsStore;
-import io.e3fx.app.local.experiments.ExperimentsViewModel;
-import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.SnapshotSession;
-import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.UnexpectedReplyException;
 import java.util.EnumMap;
@@ -47,7 +47,11 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
 
     /** Connects, and shows the keyspace of the connection's API. */
     public ClusterPages(
-            ConnectionSettings access, MemberActions actions, SettingsStore settingsStore, PageContext context, PagesHost host) {
+            ConnectionSettings access,
+            MemberActions actions,
+            SettingsStore settingsStore,
+            PageContext context,
+            PagesHost host) {
         this(access, Optional.empty(), actions, settingsStore, context, host);
     }
 

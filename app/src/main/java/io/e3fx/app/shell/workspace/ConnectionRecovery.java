@@ -1,10 +1,10 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.auth.AccountsTool;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import java.util.Optional;
 import javafx.stage.Stage;

@@ -1,9 +1,9 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.KeyCounts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.kv.KeyCount;
 import java.text.NumberFormat;

@@ -1,10 +1,10 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyAccess;
 import java.util.Optional;

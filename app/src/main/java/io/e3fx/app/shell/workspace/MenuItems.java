@@ -1,9 +1,9 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
-import io.e3fx.app.keys.search.SearchTool;
 import java.util.Set;
 
 /** The commands of a cluster's page that a snapshot does not have. */

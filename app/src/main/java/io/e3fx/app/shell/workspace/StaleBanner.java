@@ -1,16 +1,16 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.ssh.SshTunnel;
-import io.e3fx.icons.Icon;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.icons.Icon;
 import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,7 +98,8 @@ final class StaleBanner {
             warn("stale.login", message, signIn);
         } else if (now.needsLogin()) {
             Texts texts = context.texts();
-            banner.display(Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
+            banner.display(
+                    Banner.Tone.WARNING, texts.get("stale.denied"), texts.get("stale.denied.why"), signIn, retry);
         } else if (now.rollback().isPresent()) {
             banner.display(Banner.Tone.WARNING, message, "");
         } else if (isOther) {

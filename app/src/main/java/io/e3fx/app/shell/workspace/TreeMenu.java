@@ -1,18 +1,18 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.keys.browser.TreeClipboard;
+import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.keys.importexport.ImportExportTool;
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.browser.KeyTreeView;
-import io.e3fx.app.keys.tree.KeyTreeViewModel;
-import io.e3fx.app.keys.browser.TreeClipboard;
-import io.e3fx.app.keys.browser.TreeDrops;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.keys.search.SearchTool;
-import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.Key;
 import java.util.HashMap;
 import java.util.Map;

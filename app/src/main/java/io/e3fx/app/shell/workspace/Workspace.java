@@ -1,22 +1,19 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.shell.settings.Settings;
-import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.cluster.auth.AccountsTool;
+import io.e3fx.app.cluster.leases.LeasesTool;
+import io.e3fx.app.cluster.members.MemberStrip;
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.connect.snapshot.SnapshotStrip;
 import io.e3fx.app.keys.editor.DetailsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.editor.RecentHistoryPane;
 import io.e3fx.app.keys.editor.TtlPane;
 import io.e3fx.app.keys.editor.TtlViewModel;
 import io.e3fx.app.keys.importexport.ImportExportTool;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.tree.KeyTreeViewModel;
-import io.e3fx.app.cluster.leases.LeasesTool;
-import io.e3fx.app.cluster.members.MemberStrip;
-import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.tabs.TabCommands;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
@@ -27,10 +24,13 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
-import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.session.SnapshotSummary;
-import io.e3fx.app.connect.snapshot.SnapshotStrip;
-import io.e3fx.app.keys.tabs.TabCommands;
+import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import java.util.HashSet;
@@ -328,7 +328,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context.clock(),
                 editor()::reload,
                 (key, change) -> safeguard.beforeDetaching(List.of(key), change));
-        TtlPane pane = new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
+        TtlPane pane =
+                new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
         cluster.session().leases().ifPresent(leases -> pane.showLeases(leases, context.background(), this::showLease));
         if (isSnapshot()) {
             pane.showStoredTtl();

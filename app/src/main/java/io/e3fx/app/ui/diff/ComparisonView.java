@@ -1,15 +1,15 @@
 package io.e3fx.app.ui.diff;
 
+import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.ui.text.DisclosureBoxes;
 import io.e3fx.app.ui.text.TextBuffer;
-import io.e3fx.icons.Icon;
 import io.e3fx.client.Bytes;
+import io.e3fx.icons.Icon;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -74,7 +74,8 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.add(model.stateProperty().subscribe(this::show));
         subscriptions.add(lines.stateProperty().subscribe(this::follow));
-        subscriptions.add(list.getSelectionModel().selectedIndexProperty().subscribe(now -> searchFrom(now.intValue())));
+        subscriptions.add(
+                list.getSelectionModel().selectedIndexProperty().subscribe(now -> searchFrom(now.intValue())));
     }
 
     /**

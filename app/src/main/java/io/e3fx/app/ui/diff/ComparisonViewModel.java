@@ -1,8 +1,8 @@
 package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.DiffTexts;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;

@@ -1,8 +1,8 @@
 package io.e3fx.app.ui.diff;
 
-import io.e3fx.app.ui.diff.Difference.Row;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.Difference.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

@@ -75,7 +75,8 @@ public record MergeText(String text, List<ConflictRange> places) {
 
     /** The number of unresolved conflicts. */
     public int openCount() {
-        return (int) places.stream().filter(place -> place.resolution().isEmpty()).count();
+        return (int)
+                places.stream().filter(place -> place.resolution().isEmpty()).count();
     }
 
     /** Returns the next unresolved conflict after the given one, wrapping around. */
@@ -103,7 +104,9 @@ public record MergeText(String text, List<ConflictRange> places) {
         String fitted = fitted(before, lines, after);
         List<ConflictRange> next = new ArrayList<>(places);
         next.set(
-                number, new ConflictRange(place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(resolution)));
+                number,
+                new ConflictRange(
+                        place.conflict(), place.from(), place.from() + fitted.length(), Optional.of(resolution)));
         int shift = fitted.length() - (place.to() - place.from());
         for (int later = number + 1; later < next.size(); later++) {
             next.set(later, next.get(later).moved(shift));

@@ -1,12 +1,12 @@
 package io.e3fx.app.ui.diff;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TextNames;

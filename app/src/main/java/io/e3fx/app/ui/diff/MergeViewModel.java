@@ -1,7 +1,7 @@
 package io.e3fx.app.ui.diff;
 
-import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.diff.MergeText.Resolution;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyObjectProperty;

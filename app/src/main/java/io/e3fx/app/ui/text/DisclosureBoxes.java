@@ -1,9 +1,9 @@
 package io.e3fx.app.ui.text;
 
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.format.kubernetes.KubernetesObject;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import java.util.List;
 import java.util.function.Consumer;

@@ -167,7 +167,8 @@ final class RowView extends Pane {
             texts.subList(reused, texts.size()).clear();
         }
         // Add them in one call, because each change to the children takes linear time.
-        texts.addAll(runs.stream().skip(reused).map(run -> applyRun(new Text(), run)).toList());
+        texts.addAll(
+                runs.stream().skip(reused).map(run -> applyRun(new Text(), run)).toList());
     }
 
     private static Text applyRun(Text text, Run run) {

@@ -163,7 +163,8 @@ final class TextKeyBindings {
         boolean byWord = IS_MAC ? press.isAltDown() : press.isControlDown();
         switch (press.getCode()) {
             case BACK_SPACE ->
-                buffer.delete(byWord ? CursorMovement.previousWord(text, offset) : CursorMovement.previous(text, offset));
+                buffer.delete(
+                        byWord ? CursorMovement.previousWord(text, offset) : CursorMovement.previous(text, offset));
             case DELETE -> {
                 if (press.isShiftDown()) {
                     cut();

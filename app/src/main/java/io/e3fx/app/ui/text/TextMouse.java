@@ -33,7 +33,8 @@ final class TextMouse {
                 buffer.select(offset, offset);
             }
         } else if (press.getClickCount() == 2) {
-            buffer.select(CursorMovement.wordStart(buffer.text(), offset), CursorMovement.wordEnd(buffer.text(), offset));
+            buffer.select(
+                    CursorMovement.wordStart(buffer.text(), offset), CursorMovement.wordEnd(buffer.text(), offset));
         } else if (press.getClickCount() > 2) {
             selectLine(offset);
         } else {

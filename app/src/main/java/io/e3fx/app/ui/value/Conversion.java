@@ -8,10 +8,10 @@ import io.e3fx.app.format.kubernetes.Disclosure;
 import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.app.format.kubernetes.Protobuf;
 import io.e3fx.app.ui.text.Spans;
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.keyspace.syntax.Reformatted;
-import io.e3fx.client.Bytes;
 import java.nio.charset.Charset;
 import java.util.Optional;
 

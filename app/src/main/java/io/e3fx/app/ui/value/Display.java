@@ -1,7 +1,7 @@
 package io.e3fx.app.ui.value;
 
-import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.ByteEncoding;
+import io.e3fx.app.format.ByteKind;
 import java.util.Optional;
 
 /** How a value is shown. */

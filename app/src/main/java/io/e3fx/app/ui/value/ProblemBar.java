@@ -2,15 +2,15 @@ package io.e3fx.app.ui.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.kubernetes.EncryptedValue;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.format.kubernetes.EncryptedValue;
 import io.e3fx.app.ui.text.DisclosureBoxes;
+import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.syntax.FormatCheck;
-import io.e3fx.client.Bytes;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -115,16 +115,19 @@ final class ProblemBar extends HBox implements AutoCloseable {
         switch (failure) {
             case ConversionFailure.Broken broken -> invalid(now, broken.error());
             case ConversionFailure.Impossible impossible ->
-                showMessage(Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
+                showMessage(
+                        Icon.WARNING, "warning", texts.get("value.refused." + impossible.reason(), formatName(now)));
             case ConversionFailure.InvalidText invalidText ->
                 showMessage(
                         Icon.WARNING,
                         "warning",
                         texts.get("value.refused.charset", invalidText.charset().name()));
-            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.corrupt"));
+            case ConversionFailure.Corrupt _ ->
+                showMessage(Icon.WARNING, "warning", texts.get("value.refused.corrupt"));
             case ConversionFailure.InvalidInput _ ->
                 showMessage(Icon.ERROR, "danger", texts.get("value.refused.typed." + now.display()));
-            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, "warning", texts.get("value.refused.base64"));
+            case ConversionFailure.InvalidBase64 _ ->
+                showMessage(Icon.WARNING, "warning", texts.get("value.refused.base64"));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.e3fx.app.ui.value;
 
-import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.client.Key;
+import io.e3fx.keyspace.syntax.Format;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

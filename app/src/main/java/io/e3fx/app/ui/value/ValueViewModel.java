@@ -3,16 +3,16 @@ package io.e3fx.app.ui.value;
 import io.e3fx.app.format.Base64Content;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.HexDump;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.format.kubernetes.Disclosure;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.value.ValueState.Facts;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Optional;
@@ -289,7 +289,8 @@ final class ValueViewModel implements AutoCloseable {
                     .orElseGet(() -> Optional.of(Bytes.of(now.text())));
             broken.set(typed.isEmpty());
             state.set(state.get()
-                    .withFailure(typed.isEmpty() ? Optional.of(new ConversionFailure.InvalidInput()) : Optional.empty()));
+                    .withFailure(
+                            typed.isEmpty() ? Optional.of(new ConversionFailure.InvalidInput()) : Optional.empty()));
             typed.ifPresent(value::set);
             analyse(DEBOUNCE);
         }
@@ -336,7 +337,8 @@ final class ValueViewModel implements AutoCloseable {
             boolean isBase64 =
                     detected == Format.PLAIN && Base64Content.of(text).isPresent();
             Format format = selected.orElse(detected);
-            return new Analysis(new Facts(detected, isBase64, kind), Colours.of(format, text), Formats.check(format, text));
+            return new Analysis(
+                    new Facts(detected, isBase64, kind), Colours.of(format, text), Formats.check(format, text));
         }
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.auth.AccountForm.Violation;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;

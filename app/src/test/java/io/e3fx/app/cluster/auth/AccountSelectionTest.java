@@ -3,8 +3,8 @@ package io.e3fx.app.cluster.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
-import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.app.cluster.auth.AccountSelection.DisabledReason;
+import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Accounts.Scope;
 import io.e3fx.client.auth.Role;

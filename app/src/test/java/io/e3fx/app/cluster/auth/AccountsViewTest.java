@@ -3,14 +3,14 @@ package io.e3fx.app.cluster.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
+import io.e3fx.app.session.FakeAccounts;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.FakeAccounts;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;

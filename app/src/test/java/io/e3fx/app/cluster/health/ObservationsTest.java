@@ -6,16 +6,16 @@ import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
 import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.health.Finding.Check;
 import io.e3fx.app.cluster.health.Finding.Severity;
-import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.connection.Validity;
 import io.e3fx.app.session.maintenance.FakeMaintenance;
 import io.e3fx.app.session.members.MemberFacts;
 import io.e3fx.app.session.members.MemberRoute;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.app.session.connection.Validity;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.net.URI;
@@ -164,18 +164,29 @@ class ObservationsTest {
 
         assertThat(poll(
                         leader,
-                        routed(ObservedState.UNREACHABLE, MemberRoute.Kind.ADVERTISED, MemberRoute.Report.CONNECTED, known)))
+                        routed(
+                                ObservedState.UNREACHABLE,
+                                MemberRoute.Kind.ADVERTISED,
+                                MemberRoute.Report.CONNECTED,
+                                known)))
                 .containsExactly(new Finding.Unresponsive(List.of("b")));
         assertThat(poll(
                         leader,
-                        routed(ObservedState.UNREACHABLE, MemberRoute.Kind.ENTERED, MemberRoute.Report.CONNECTED, known)))
+                        routed(
+                                ObservedState.UNREACHABLE,
+                                MemberRoute.Kind.ENTERED,
+                                MemberRoute.Report.CONNECTED,
+                                known)))
                 .extracting(Finding::severity)
                 .containsExactly(Finding.Severity.WARNING);
     }
 
     private ObservedMember routed(ObservedState observedState, MemberRoute.Kind route, MemberRoute.Report report) {
         return routed(
-                observedState, route, report, member("b", observedState, 10).clientUrl().filter(_ -> observedState.isUp()));
+                observedState,
+                route,
+                report,
+                member("b", observedState, 10).clientUrl().filter(_ -> observedState.isUp()));
     }
 
     private ObservedMember routed(
@@ -201,8 +212,8 @@ class ObservationsTest {
         now = now.plusSeconds(1);
         ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());
         history = history.after(cluster, now);
-        var facts =
-                Stream.of(members).collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
+        var facts = Stream.of(members)
+                .collect(Collectors.toMap(ObservedMember::id, _ -> new MemberFacts(quotaBytes, server)));
         List<Finding> findings = new Observations(cluster, history, facts, client, false, now).findings();
         for (Finding finding : findings) {
             FindingText text = FindingText.of(finding, now, Texts.load());

@@ -2,10 +2,10 @@ package io.e3fx.app.cluster.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.FakeLeases;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.Scheduler;

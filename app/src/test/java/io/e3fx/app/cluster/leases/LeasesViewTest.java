@@ -2,12 +2,12 @@ package io.e3fx.app.cluster.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.FakeLeases;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.FakeLeases;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.Scheduler;

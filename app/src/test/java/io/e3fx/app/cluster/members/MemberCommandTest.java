@@ -28,6 +28,7 @@ class MemberCommandTest {
 
     @Test
     void offersNoCommandsForRemoteMember() {
-        assertThat(MemberCommand.possible(Optional.empty(), ObservedState.FOLLOWER)).isEmpty();
+        assertThat(MemberCommand.possible(Optional.empty(), ObservedState.FOLLOWER))
+                .isEmpty();
     }
 }

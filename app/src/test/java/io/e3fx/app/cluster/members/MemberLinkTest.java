@@ -36,7 +36,8 @@ class MemberLinkTest {
 
     private static List<MemberLink.State> states(ObservedState third, InjectedFault... faults) {
         ObservedCluster cluster = new ObservedCluster(
-                List.of(member(1, ObservedState.FOLLOWER), member(2, ObservedState.LEADER), member(3, third)), Optional.empty());
+                List.of(member(1, ObservedState.FOLLOWER), member(2, ObservedState.LEADER), member(3, third)),
+                Optional.empty());
         return MemberLink.of(cluster, List.of(faults)).stream()
                 .map(MemberLink::state)
                 .toList();

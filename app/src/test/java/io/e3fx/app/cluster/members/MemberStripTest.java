@@ -2,10 +2,10 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,9 @@ class MemberStripTest {
         stage = new Stage();
         view = new MemberStrip(model, opened::incrementAndGet, Texts.load(), () -> now);
         model.accept(List.of(new ObservedCluster(
-                List.of(member("etcd1", ObservedMember.ObservedState.LEADER), member("etcd2", ObservedMember.ObservedState.DOWN)),
+                List.of(
+                        member("etcd1", ObservedMember.ObservedState.LEADER),
+                        member("etcd2", ObservedMember.ObservedState.DOWN)),
                 Optional.empty())));
         stage.setScene(new Scene(new VBox(view)));
         stage.setWidth(1000);

@@ -6,12 +6,12 @@ import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
 import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
+import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.e3fx.app.cluster.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.launcher.usage.Space;
 import java.util.List;
 import java.util.OptionalLong;

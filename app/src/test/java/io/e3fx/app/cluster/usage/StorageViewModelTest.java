@@ -2,9 +2,9 @@ package io.e3fx.app.cluster.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.cluster.usage.StorageViewModel.State;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.app.cluster.usage.StorageViewModel.State;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.launcher.usage.Usage;

@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.TreeEntry;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;

@@ -1,11 +1,11 @@
 package io.e3fx.app.keys.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeRow;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;

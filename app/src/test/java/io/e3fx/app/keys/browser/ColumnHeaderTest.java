@@ -1,14 +1,14 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.keys.tree.Children;
-import io.e3fx.app.keys.tree.KeyNodes;
-import io.e3fx.app.keys.tree.TreeEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.keys.tree.KeyNodes;
-import io.e3fx.app.keys.tree.KeyTreeViewModel;
-import io.e3fx.app.keys.tree.TreeLine;
-import io.e3fx.app.keys.tree.TreeLines;
 import static io.e3fx.app.keys.tree.KeyNodes.key;
 import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.TreeLine;
+import io.e3fx.app.keys.tree.TreeLines;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.testkit.TestKit;

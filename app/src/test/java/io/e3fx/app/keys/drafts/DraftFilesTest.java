@@ -5,12 +5,12 @@ import static io.e3fx.app.keys.tree.KeyNodes.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.app.session.RecordedFiles;
-import io.e3fx.json.JsonObject;
+import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

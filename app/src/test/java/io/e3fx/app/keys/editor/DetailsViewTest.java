@@ -3,12 +3,12 @@ package io.e3fx.app.keys.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.node.machine.State;

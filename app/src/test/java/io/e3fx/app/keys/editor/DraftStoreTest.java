@@ -1,13 +1,13 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.app.keys.drafts.Draft;
-import io.e3fx.app.keys.drafts.DraftLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
@@ -137,8 +137,8 @@ class DraftStoreTest {
         editor.select(Optional.of(Key.of("/one more")));
         editor.edit();
         assertThat(editor.stateProperty().get())
-                .isEqualTo(
-                        new EditState.Viewing(keys.node("/one more").orElseThrow(), EditState.ViewNote.TOO_MANY_DRAFTS));
+                .isEqualTo(new EditState.Viewing(
+                        keys.node("/one more").orElseThrow(), EditState.ViewNote.TOO_MANY_DRAFTS));
         editor.select(Optional.of(Key.of("/k7")));
         editor.save();
         editor.select(Optional.of(Key.of("/one more")));

@@ -5,23 +5,23 @@ import static io.e3fx.app.keys.tree.KeyNodes.expiring;
 import static io.e3fx.app.keys.tree.KeyNodes.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Editing;
 import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.keys.editor.EditState.Note;
-import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
-import io.e3fx.app.format.ValueWarning;
-import io.e3fx.client.kv.Action;
+import io.e3fx.app.keys.editor.EditState.ViewNote;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
@@ -127,7 +127,8 @@ class EditStateTest {
     void detectsAppliedSaveAfterLostResponse() {
         KeyNode done = key("/k", "mine", 6);
         EditState resolving = saving.next(NO_RESPONSE);
-        assertThat(resolving.next(new Input.Read(done))).isEqualTo(new EditState.Viewing(done, ViewNote.SAVE_CONFIRMED));
+        assertThat(resolving.next(new Input.Read(done)))
+                .isEqualTo(new EditState.Viewing(done, ViewNote.SAVE_CONFIRMED));
     }
 
     @Test

@@ -1,15 +1,15 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.app.keys.drafts.Draft;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.diff.MergeText.Resolution;
-import io.e3fx.app.ui.diff.MergeViewModel;
+import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.EditorPages.Page;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.diff.MergeText.Resolution;
+import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;

@@ -2,18 +2,18 @@ package io.e3fx.app.keys.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.testkit.TestKit;
 import java.util.List;

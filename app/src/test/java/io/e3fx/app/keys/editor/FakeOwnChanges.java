@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

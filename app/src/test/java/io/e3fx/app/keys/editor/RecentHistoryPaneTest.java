@@ -2,11 +2,11 @@ package io.e3fx.app.keys.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.history.FakeVersions;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.history.FakeVersions;
 import io.e3fx.client.transport.Scheduler;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;

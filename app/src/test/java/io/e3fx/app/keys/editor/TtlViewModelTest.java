@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.editor.TtlViewModel.Notice;
 import io.e3fx.app.keys.editor.TtlViewModel.Outcome;
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;

@@ -3,9 +3,9 @@ package io.e3fx.app.keys.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Watch;
 import java.time.Instant;
 import java.util.List;

@@ -3,15 +3,15 @@ package io.e3fx.app.keys.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.events.EventsViewModel.Past;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.testkit.TestKit;

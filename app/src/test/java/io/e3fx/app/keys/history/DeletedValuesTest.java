@@ -3,8 +3,8 @@ package io.e3fx.app.keys.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;

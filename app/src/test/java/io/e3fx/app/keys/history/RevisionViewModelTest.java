@@ -2,11 +2,11 @@ package io.e3fx.app.keys.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.keys.history.RevisionViewModel.State;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.testkit.TestKit;

@@ -2,12 +2,12 @@ package io.e3fx.app.keys.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.Session;
-import io.e3fx.client.auth.Accounts;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import org.junit.jupiter.api.AutoClose;

@@ -2,15 +2,15 @@ package io.e3fx.app.keys.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.keys.operations.WriteForm.Fault;
 import io.e3fx.app.keys.operations.WriteForm.Flag;
 import io.e3fx.app.keys.operations.WriteForm.Method;
-import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.keys.operations.WriteForm.Parsed;
-import io.e3fx.app.copyas.RequestText;
+import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.v2.KeyRequests;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
+import io.e3fx.client.transport.Endpoint;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -2,19 +2,19 @@ package io.e3fx.app.keys.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.keys.search.Query.Place;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.SearchInput.Choices;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.Key;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;

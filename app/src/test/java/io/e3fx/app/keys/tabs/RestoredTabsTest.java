@@ -2,9 +2,9 @@ package io.e3fx.app.keys.tabs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.testkit.TestKit;

@@ -3,11 +3,11 @@ package io.e3fx.app.keys.tabs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.editor.EditorViewModel;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.keys.tabs.KeyTabs.Tab;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.keys.tabs.KeyTabs.Tab;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;

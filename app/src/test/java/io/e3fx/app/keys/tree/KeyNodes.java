@@ -1,9 +1,9 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;

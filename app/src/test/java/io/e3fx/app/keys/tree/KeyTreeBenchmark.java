@@ -1,19 +1,19 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.keys.browser.ColumnWidths;
-import io.e3fx.app.keys.browser.DirectoryView;
-import io.e3fx.app.keys.browser.KeyTreeView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
+import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.keys.browser.DirectoryView;
+import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.session.history.UnsupportedKeys;
+import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.history.UnsupportedKeys;
-import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;

@@ -6,8 +6,8 @@ import static io.e3fx.app.keys.tree.KeyNodes.removal;
 import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;

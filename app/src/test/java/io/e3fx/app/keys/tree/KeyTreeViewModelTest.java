@@ -2,17 +2,17 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.history.UnsupportedKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.app.session.history.UnsupportedKeys;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;

@@ -2,20 +2,20 @@ package io.e3fx.app.keys.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.copyas.RequestText.Program;
+import io.e3fx.app.session.KitKeys;
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.KitKeys;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.app.copyas.RequestText.Program;
-import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.e3fx.app.keys.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.client.transport.Scheduler;
 import java.time.Instant;
 import java.util.List;
 import javafx.scene.Scene;

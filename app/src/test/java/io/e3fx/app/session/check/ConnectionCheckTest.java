@@ -1,8 +1,5 @@
 package io.e3fx.app.session.check;
 
-import io.e3fx.app.session.connection.AddressMap;
-import io.e3fx.app.session.connection.ConnectionFinding;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,9 +7,12 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.connection.ConnectionFinding;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,10 +2,10 @@ package io.e3fx.app.session.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.util.List;
 import java.util.Optional;

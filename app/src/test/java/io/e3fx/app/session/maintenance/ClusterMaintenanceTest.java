@@ -1,7 +1,5 @@
 package io.e3fx.app.session.maintenance;
 
-import io.e3fx.app.session.members.ObservedCluster;
-import io.e3fx.app.session.members.ObservedMember;
 import static io.e3fx.app.session.maintenance.FakeMaintenance.learner;
 import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
+import io.e3fx.app.session.members.ObservedCluster;
+import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
-import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,8 +36,8 @@ class ClusterMaintenanceTest {
                     member(3, ObservedState.FOLLOWER),
                     member(4, ObservedState.FOLLOWER)),
             Optional.empty());
-    private final ObservedCluster connected =
-            new ObservedCluster(List.of(member(1, ObservedState.LEADER), member(3, ObservedState.FOLLOWER)), Optional.empty());
+    private final ObservedCluster connected = new ObservedCluster(
+            List.of(member(1, ObservedState.LEADER), member(3, ObservedState.FOLLOWER)), Optional.empty());
     private final List<Defragmented> done = new ArrayList<>();
 
     @Test
@@ -94,7 +94,9 @@ class ClusterMaintenanceTest {
         members.rejects = true;
         ClusterMaintenance.Overview overview = maintenance.readOverview(cluster);
         assertThat(overview.isRejected()).isTrue();
-        assertThat(overview.members()).hasSize(4).allMatch(reported -> reported.status().isEmpty());
+        assertThat(overview.members())
+                .hasSize(4)
+                .allMatch(reported -> reported.status().isEmpty());
         assertThatThrownBy(() -> maintenance.compact(3)).isInstanceOf(RejectedException.class);
     }
 
@@ -120,7 +122,10 @@ class ClusterMaintenanceTest {
     @Test
     void reclaimDoesNotWaitForALearner() throws Exception {
         assertThat(maintenance.reclaim(
-                        view(member(1, ObservedState.LEADER), learner(2, ObservedState.DOWN)), 7, done, cancelledAfter(9)))
+                        view(member(1, ObservedState.LEADER), learner(2, ObservedState.DOWN)),
+                        7,
+                        done,
+                        cancelledAfter(9)))
                 .isEqualTo(new Outcome.Done());
         assertThat(members.done).containsExactly("compact 7 at 1", "defragment 1");
     }

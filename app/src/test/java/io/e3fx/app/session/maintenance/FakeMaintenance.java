@@ -2,13 +2,13 @@ package io.e3fx.app.session.maintenance;
 
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.client.Attempt;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.snapshot.SnapshotInfo;
 import io.e3fx.snapshot.SnapshotStream;
 import java.io.IOException;
@@ -58,7 +58,8 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
         return member(number, observedState, 10, false);
     }
 
-    static ObservedMember member(int number, ObservedMember.ObservedState observedState, long revision, boolean isLearner) {
+    static ObservedMember member(
+            int number, ObservedMember.ObservedState observedState, long revision, boolean isLearner) {
         return new ObservedMember(
                 Integer.toHexString(number),
                 "etcd" + number,

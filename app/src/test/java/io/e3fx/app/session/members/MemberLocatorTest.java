@@ -1,16 +1,16 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.app.session.connection.AddressMap;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.connection.AddressMap;
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberLocator.Location;
 import io.e3fx.app.session.members.MemberRoute.Kind;
-import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller.Response;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.Reply;
+import io.e3fx.client.transport.Endpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

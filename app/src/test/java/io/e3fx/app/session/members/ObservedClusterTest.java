@@ -15,26 +15,33 @@ class ObservedClusterTest {
 
     @Test
     void marksLeaderlessMemberIsolatedIfLeaderExists() {
-        assertThat(observedStates(true, a(ObservedState.LEADER, 3), b(ObservedState.FOLLOWER, 3), c(ObservedState.LEADERLESS, 2)))
+        assertThat(observedStates(
+                        true, a(ObservedState.LEADER, 3), b(ObservedState.FOLLOWER, 3), c(ObservedState.LEADERLESS, 2)))
                 .containsExactly(ObservedState.LEADER, ObservedState.FOLLOWER, ObservedState.ISOLATED);
     }
 
     @Test
     void marksStaleLeaderAndItsFollowersIsolated() {
-        assertThat(observedStates(false, a(ObservedState.LEADER, 2), b(ObservedState.FOLLOWER, 2), c(ObservedState.LEADER, 3)))
+        assertThat(observedStates(
+                        false, a(ObservedState.LEADER, 2), b(ObservedState.FOLLOWER, 2), c(ObservedState.LEADER, 3)))
                 .containsExactly(ObservedState.ISOLATED, ObservedState.ISOLATED, ObservedState.LEADER);
     }
 
     @Test
     void leaderlessClusterHasNoQuorumAndNoIsolatedMembers() {
-        assertThat(observedStates(false, a(ObservedState.LEADERLESS, 2), b(ObservedState.LEADERLESS, 2), c(ObservedState.DOWN, 0)))
+        assertThat(observedStates(
+                        false,
+                        a(ObservedState.LEADERLESS, 2),
+                        b(ObservedState.LEADERLESS, 2),
+                        c(ObservedState.DOWN, 0)))
                 .containsExactly(ObservedState.LEADERLESS, ObservedState.LEADERLESS, ObservedState.DOWN);
     }
 
     @Test
     void aPartitionedMemberStaysIsolatedWithoutALeader() {
         ObservedCluster view = new ObservedCluster(
-                List.of(a(ObservedState.DOWN, 0), b(ObservedState.LEADERLESS, 2), c(ObservedState.LEADERLESS, 2)), Optional.empty());
+                List.of(a(ObservedState.DOWN, 0), b(ObservedState.LEADERLESS, 2), c(ObservedState.LEADERLESS, 2)),
+                Optional.empty());
 
         assertThat(view.withPartitioned(Set.of("a", "c")).members())
                 .extracting(ObservedMember::observedState)
@@ -50,7 +57,8 @@ class ObservedClusterTest {
     @Test
     void lagIsTheDistanceToTheHighestIndex() {
         ObservedMember behind = learner(ObservedState.FOLLOWER, 5);
-        ObservedCluster view = new ObservedCluster(List.of(learner(ObservedState.FOLLOWER, 12), behind), Optional.empty());
+        ObservedCluster view =
+                new ObservedCluster(List.of(learner(ObservedState.FOLLOWER, 12), behind), Optional.empty());
 
         assertThat(view.lag(behind)).hasValue(7);
         assertThat(view.lag(a(ObservedState.DOWN, 0))).isEmpty();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Key;
 import io.e3fx.client.RolledBackException;
-import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.Write;
+import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;

@@ -1,6 +1,5 @@
 package io.e3fx.app.session.members;
 
-import io.e3fx.app.session.maintenance.FakeMaintenance;
 import static io.e3fx.app.session.members.ObservedMember.ObservedState.DOWN;
 import static io.e3fx.app.session.members.ObservedMember.ObservedState.FOLLOWER;
 import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADER;
@@ -8,6 +7,7 @@ import static io.e3fx.app.session.members.ObservedMember.ObservedState.LEADERLES
 import static io.e3fx.app.session.members.ObservedMember.ObservedState.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.maintenance.FakeMaintenance;
 import io.e3fx.app.session.members.MemberLocator.Location;
 import io.e3fx.app.session.members.MemberLocator.Round;
 import io.e3fx.app.session.members.MemberRoute.Kind;
@@ -60,7 +60,8 @@ class SilentMembersTest {
     @Test
     void identifiesUnreachableLeaderThroughFollower() throws Exception {
         ObservedMember leader = poll(FOLLOWER, "b");
-        ObservedCluster view = new ObservedCluster(List.of(FakeMaintenance.member(1, FOLLOWER), leader), Optional.empty());
+        ObservedCluster view =
+                new ObservedCluster(List.of(FakeMaintenance.member(1, FOLLOWER), leader), Optional.empty());
 
         assertThat(view.reportedLeader()).contains(leader);
         assertThat(view.leader()).isEmpty();

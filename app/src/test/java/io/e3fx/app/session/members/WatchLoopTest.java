@@ -8,10 +8,10 @@ import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.ClusterIdentity.Rollback;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RolledBackException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
 import java.io.IOException;
@@ -152,7 +152,10 @@ class WatchLoopTest {
             return;
         }
         if (query.contains("quorum=true")) {
-            respond(exchange, 404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":1}");
+            respond(
+                    exchange,
+                    404,
+                    "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/_e3fx\",\"index\":1}");
             return;
         }
         String reported = String.valueOf(history.poll());

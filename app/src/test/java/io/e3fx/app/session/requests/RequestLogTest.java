@@ -2,9 +2,9 @@ package io.e3fx.app.session.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
-import io.e3fx.client.http.RawRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,13 +7,13 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.browser.ColumnWidths;
+import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.connection.WriteCaution;
-import io.e3fx.app.keys.tabs.OpenTabs;
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -212,9 +212,8 @@ class SettingsFileTest {
 
     @Test
     void limitsNumberAndLengthOfSavedTabs() {
-        List<String> many = IntStream.range(0, OpenTabs.MAX_TABS + 1)
-                .mapToObj(n -> "/" + n)
-                .toList();
+        List<String> many =
+                IntStream.range(0, OpenTabs.MAX_TABS + 1).mapToObj(n -> "/" + n).toList();
         assertThat(new OpenTabs(many.stream().map(Key::of).toList(), Optional.of(Key.of("/0"))).paths())
                 .hasSize(OpenTabs.MAX_TABS);
         String tooLong = "/" + "x".repeat(OpenTabs.MAX_PATH_BYTES);

@@ -2,10 +2,10 @@ package io.e3fx.app.ui.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.diff.ComparisonViewModel.State;
-import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.diff.ComparisonViewModel.State;
+import io.e3fx.app.ui.diff.MergeText.Resolution;
 import io.e3fx.client.transport.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;

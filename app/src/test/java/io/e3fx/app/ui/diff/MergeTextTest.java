@@ -46,7 +46,8 @@ class MergeTextTest {
 
     @Test
     void resolvesAllRemainingConflicts() {
-        assertThat(two.choose(0, Resolution.THEIRS).chooseOpen(Resolution.MINE).text()).isEqualTo("their a\nb\nC\nd\nmine e\n");
+        assertThat(two.choose(0, Resolution.THEIRS).chooseOpen(Resolution.MINE).text())
+                .isEqualTo("their a\nb\nC\nd\nmine e\n");
     }
 
     @Test

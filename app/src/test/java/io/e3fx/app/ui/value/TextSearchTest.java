@@ -60,7 +60,8 @@ class TextSearchTest {
         assertThat(expression("(\\w)=(\\w)").replaceAll("a=b\nc=d", "$2=$1"))
                 .isEqualTo(new Result.Replaced("b=a\nd=c", 2));
         assertThat(expression("a").replaceAll("a", "$7")).isInstanceOf(Result.InvalidPattern.class);
-        assertThat(words("a").replaceAll("a".repeat(9_000), "x".repeat(1_000))).isInstanceOf(Result.LimitExceeded.class);
+        assertThat(words("a").replaceAll("a".repeat(9_000), "x".repeat(1_000)))
+                .isInstanceOf(Result.LimitExceeded.class);
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.e3fx.app.ui.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.format.kubernetes.Samples;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.format.kubernetes.Samples;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;

@@ -1,19 +1,19 @@
 package io.e3fx.client.admin;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.MemberFault.Effect;
-import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Failover;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Transport;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

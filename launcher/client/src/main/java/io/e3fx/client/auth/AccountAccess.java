@@ -1,6 +1,7 @@
 package io.e3fx.client.auth;
 
 import io.e3fx.client.EtcdException;
+
 /** The users and roles of a cluster. Thread-safe; blocks as {@code ClusterClient} does. */
 public interface AccountAccess {
 

@@ -1,6 +1,7 @@
 package io.e3fx.client.auth;
 
 import io.e3fx.client.Credentials;
+
 /** A change to users or roles. Its string form never contains a password. Immutable. */
 public sealed interface AccountChange {
 

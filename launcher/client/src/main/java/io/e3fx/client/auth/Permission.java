@@ -1,6 +1,7 @@
 package io.e3fx.client.auth;
 
 import io.e3fx.client.Bytes;
+
 /** The access that a role grants to a set of keys. Immutable. */
 public record Permission(Keys keys, Access access) {
 

@@ -1,6 +1,7 @@
 package io.e3fx.client.auth;
 
 import io.e3fx.client.Key;
+
 /** The keys for which the user's roles granted write permission when they were read. Immutable; sends no request. */
 public interface WritableKeys {
 

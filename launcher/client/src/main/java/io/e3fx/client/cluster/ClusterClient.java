@@ -1,6 +1,7 @@
 package io.e3fx.client.cluster;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
@@ -11,7 +12,6 @@ import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException.Reason;
 import java.util.List;
 
 /**

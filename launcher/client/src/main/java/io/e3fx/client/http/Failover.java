@@ -1,20 +1,20 @@
 package io.e3fx.client.http;
 
 import io.e3fx.client.ClusterIdentity;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.transport.FailureText;
-import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FailureText;
+import io.e3fx.client.transport.NotSentException;
+import io.e3fx.client.transport.Scheduler;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +66,8 @@ public final class Failover {
     }
 
     /** Sends a request and reads the whole response. */
-    public <T> Reply<T> execute(Request request, Response.Decoder<T> decoder) throws EtcdException, InterruptedException {
+    public <T> Reply<T> execute(Request request, Response.Decoder<T> decoder)
+            throws EtcdException, InterruptedException {
         return execute(request, _ -> false, decoder);
     }
 
@@ -201,7 +202,8 @@ public final class Failover {
             throw rejectedLocally(URI_TOO_LONG, "the key is too long for an HTTP request");
         }
         if (!request.isEncodable()) {
-            throw rejectedLocally(BAD_REQUEST, "the text contains an unpaired surrogate, which cannot be encoded as UTF-8");
+            throw rejectedLocally(
+                    BAD_REQUEST, "the text contains an unpaired surrogate, which cannot be encoded as UTF-8");
         }
     }
 

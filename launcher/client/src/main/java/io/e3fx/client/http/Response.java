@@ -1,11 +1,11 @@
 package io.e3fx.client.http;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Reply;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;

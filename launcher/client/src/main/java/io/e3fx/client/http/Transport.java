@@ -4,6 +4,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.WriteRule;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Exchange;
@@ -11,7 +12,6 @@ import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.WriteRule;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Inet6Address;
@@ -92,7 +92,8 @@ public final class Transport implements AutoCloseable {
         }
     }
 
-    private void notifyListener(Request request, URI url, long startNanos, OptionalInt status, @Nullable String problem) {
+    private void notifyListener(
+            Request request, URI url, long startNanos, OptionalInt status, @Nullable String problem) {
         options.listener()
                 .ended(new Exchange(
                         request.method().name(),

@@ -2,6 +2,7 @@ package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+
 /**
  * A half-open range of v3 keys.
  *

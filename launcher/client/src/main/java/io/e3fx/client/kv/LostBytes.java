@@ -1,6 +1,7 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.Bytes;
+
 /**
  * Detects lossy values. In v2 responses, members replace invalid UTF-8 with U+FFFD, so the original bytes cannot be
  * read, and writing the value back destroys them. Stateless.

@@ -1,10 +1,10 @@
 package io.e3fx.client.kv;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.v2.V2Client;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package io.e3fx.client.lease;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
-import io.e3fx.client.EtcdException.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.e3fx.client.maintenance;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException.Reason;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,12 +1,12 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.Reply;
+import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.User;
-import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Failover;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Response;
 import java.util.List;
 
 /**
@@ -97,7 +97,8 @@ public final class AuthClient {
 
     /** Creates a role without permissions. Rejected if the role already exists. */
     public Reply<AuthRole> createRole(String name) throws EtcdException, InterruptedException {
-        return failover.execute(put(rolePath(name), AuthCodec.emptyRole(name)), response -> response.object(AuthCodec::role));
+        return failover.execute(
+                put(rolePath(name), AuthCodec.emptyRole(name)), response -> response.object(AuthCodec::role));
     }
 
     /** Grants permissions. Rejected if the role already has one of them. */

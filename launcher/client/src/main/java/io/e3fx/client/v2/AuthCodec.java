@@ -4,9 +4,9 @@ import static io.e3fx.json.JsonObject.EMPTY;
 import static io.e3fx.json.JsonObject.NULL;
 import static io.e3fx.json.JsonStyle.PLAIN;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.User;
+import io.e3fx.json.JsonObject;
 import java.util.List;
 
 /** Reads and writes the bodies of {@code /v2/auth}. */

@@ -2,10 +2,10 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
-import io.e3fx.client.RejectedException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 

@@ -2,9 +2,9 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.WatchStream;
 import java.util.ArrayList;
@@ -29,7 +29,8 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
         try {
             long until = stream.start().etcdIndex().orElse(0);
             if (since > until + 1 || until - since > MAX_EVENTS) {
-                throw new RejectedException(cleared(since, until), stream.start().endpoint());
+                throw new RejectedException(
+                        cleared(since, until), stream.start().endpoint());
             }
             List<Event> missed = new ArrayList<>();
             PastEvents.replay(

@@ -1,9 +1,9 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.json.JsonObject;
-import io.e3fx.json.JsonStyle;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.json.JsonObject;
+import io.e3fx.json.JsonStyle;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;

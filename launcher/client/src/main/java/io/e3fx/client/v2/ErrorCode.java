@@ -2,8 +2,8 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Response;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,12 +1,12 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.MalformedException;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.cluster.Member;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.Reply;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.Failover;
 import io.e3fx.client.http.Request;
 import java.net.URI;

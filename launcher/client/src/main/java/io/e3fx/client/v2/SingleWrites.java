@@ -1,12 +1,12 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.Scheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.auth.AccountAccess;
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Permission.Keys;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.Reply;
 import io.e3fx.client.auth.User;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,36 +1,36 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
-import io.e3fx.client.cluster.Member;
-import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
-import io.e3fx.client.http.Response;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.Failover;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Transport;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.transport.Endpoint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,7 +116,8 @@ public final class V2Client implements ClusterClient {
         for (ReadOption option : Arrays.asList(options)) {
             request = request.query(option.parameter(), "true");
         }
-        return failover.execute(request, response -> response.json(KeysCodec::event).node());
+        return failover.execute(
+                request, response -> response.json(KeysCodec::event).node());
     }
 
     @Override

@@ -1,13 +1,13 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.ByteRange;
-import io.e3fx.client.v3.rpc.Pairs;
-import io.e3fx.client.v3.rpc.V3Calls;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;

@@ -1,12 +1,12 @@
 package io.e3fx.client.v3;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.kv.Action;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.Key;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;

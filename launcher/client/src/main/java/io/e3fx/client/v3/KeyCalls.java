@@ -1,11 +1,11 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.ByteRange;
-import io.e3fx.client.v3.rpc.Pairs;
 import com.google.protobuf.Message;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.messages.MessageJson;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;

@@ -1,10 +1,10 @@
 package io.e3fx.client.v3;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.RejectedException;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.LeaseRevokeRequest;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,21 +1,21 @@
 package io.e3fx.client.v3;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Mutation.Step;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Mutation.Step;
-import io.e3fx.client.OutcomeUnknownException;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import java.util.ArrayDeque;
@@ -107,7 +107,8 @@ final class MutationRun {
                         + writes(index).getFirst().key();
                 report(List.of(failed(
                         index,
-                        GrpcErrors.rejectedWithMessage(message, calls.rotation().endpoints().getFirst()))));
+                        GrpcErrors.rejectedWithMessage(
+                                message, calls.rotation().endpoints().getFirst()))));
             }
         }
         try {

@@ -1,7 +1,7 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.ByteRange;
 import com.google.protobuf.ByteString;
+import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import java.util.ArrayDeque;

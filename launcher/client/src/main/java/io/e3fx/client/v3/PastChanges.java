@@ -1,18 +1,18 @@
 package io.e3fx.client.v3;
 
+import com.google.protobuf.ByteString;
+import io.e3fx.client.Attempt;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.kv.Watch;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import com.google.protobuf.ByteString;
-import io.e3fx.client.Attempt;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyHistory.Coverage;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.Watch;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RequestOp;

@@ -1,11 +1,11 @@
 package io.e3fx.client.v3;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcResponse;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.RejectedException;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.RequestOp;
@@ -85,7 +85,8 @@ final class RangeReader {
                 done += size;
             } catch (RejectedException rejected) {
                 String message = rejected.error().message();
-                if (size > 1 && (message.contains("too many operations") || message.startsWith(GrpcResponse.TOO_LARGE))) {
+                if (size > 1
+                        && (message.contains("too many operations") || message.startsWith(GrpcResponse.TOO_LARGE))) {
                     maxTxnOps = size / 2;
                 } else {
                     skipCompaction(rejected);

@@ -1,18 +1,18 @@
 package io.e3fx.client.v3;
 
+import com.google.protobuf.ByteString;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v3.PageCursor.Paging;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GrpcErrors;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
-import com.google.protobuf.ByteString;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Scan;
-import io.e3fx.client.v3.PageCursor.Paging;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;

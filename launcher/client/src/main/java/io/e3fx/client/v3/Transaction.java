@@ -1,10 +1,10 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;

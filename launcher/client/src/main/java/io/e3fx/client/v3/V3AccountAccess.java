@@ -1,24 +1,24 @@
 package io.e3fx.client.v3;
 
+import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.Permission.Access;
+import io.e3fx.client.auth.Permission.Keys;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
+import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.ReadableKeys;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import com.google.protobuf.ByteString;
-import io.e3fx.client.auth.AccountAccess;
-import io.e3fx.client.auth.AccountChange;
-import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.auth.Permission;
-import io.e3fx.client.auth.Permission.Access;
-import io.e3fx.client.auth.Permission.Keys;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.auth.Role;
-import io.e3fx.client.auth.User;
-import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.messages.AuthDisableRequest;
 import io.e3fx.messages.AuthEnableRequest;
 import io.e3fx.messages.AuthRoleAddRequest;
@@ -131,8 +131,8 @@ final class V3AccountAccess implements AccountAccess {
 
     /** Reads several users or roles concurrently, because the API returns one at a time. */
     private <T> List<T> each(List<String> names, Lookup<T> lookup) throws EtcdException, InterruptedException {
-        ExecutorService threads =
-                Executors.newFixedThreadPool(MAX_CONCURRENT_READS, calls.scheduler().threads("account-read"));
+        ExecutorService threads = Executors.newFixedThreadPool(
+                MAX_CONCURRENT_READS, calls.scheduler().threads("account-read"));
         try {
             List<T> results = new ArrayList<>();
             for (Future<T> read : names.stream()

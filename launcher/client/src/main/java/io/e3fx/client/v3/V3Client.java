@@ -1,5 +1,29 @@
 package io.e3fx.client.v3;
 
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.Retries;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.auth.AccountAccess;
+import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Watch;
+import io.e3fx.client.kv.WatchStream;
+import io.e3fx.client.lease.LeaseAccess;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.GrpcErrors;
@@ -7,30 +31,6 @@ import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.SnapshotTransport;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.client.auth.AccountAccess;
-import io.e3fx.client.ClientOptions;
-import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.kv.KeyHistory;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.lease.LeaseAccess;
-import io.e3fx.client.maintenance.Maintenance;
-import io.e3fx.client.cluster.Member;
-import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.RejectedException;
-import io.e3fx.client.Reply;
-import io.e3fx.client.Retries;
-import io.e3fx.client.UnavailableException;
-import io.e3fx.client.kv.Watch;
-import io.e3fx.client.kv.WatchStream;
-import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.messages.MemberListRequest;
 import io.e3fx.messages.MemberListResponse;
 import io.e3fx.messages.RangeRequest;
@@ -294,7 +294,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
                     .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
                 // A learner serves no MemberList, so all that is known is that it responds.
                 OptionalLong none = OptionalLong.empty();
-                return new Reply<>(minimalStats("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
+                return new Reply<>(
+                        minimalStats("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);
             }
             return stats(MemberListRequest.getDefaultInstance(), MemberStats.Role.CANDIDATE);
         }

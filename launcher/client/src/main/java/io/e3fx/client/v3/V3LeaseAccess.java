@@ -1,14 +1,14 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.Pairs;
-import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.lease.LeaseAccess;
-import io.e3fx.client.RejectedException;
+import io.e3fx.client.v3.rpc.Pairs;
+import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseKeepAliveRequest;
 import io.e3fx.messages.LeaseLeasesRequest;

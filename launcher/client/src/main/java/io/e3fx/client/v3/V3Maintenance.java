@@ -1,15 +1,15 @@
 package io.e3fx.client.v3;
 
+import io.e3fx.client.Attempt;
+import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.UnavailableException;
+import io.e3fx.client.maintenance.Maintenance;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.rpc.GrpcException;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Transport;
-import io.e3fx.client.Attempt;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EndpointRotation;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.maintenance.Maintenance;
-import io.e3fx.client.UnavailableException;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmType;
 import io.e3fx.messages.AuthUserListRequest;
@@ -139,7 +139,8 @@ final class V3Maintenance implements Maintenance {
         try (V3Transport.Responses<SnapshotResponse> response = opened.response()) {
             Optional<SnapshotResponse> part = Optional.of(opened.first().value());
             while (part.isPresent()
-                    && parts.accept(part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
+                    && parts.accept(
+                            part.get().getBlob().toByteArray(), part.get().getRemainingBytes())) {
                 part = next(response, member);
             }
         }

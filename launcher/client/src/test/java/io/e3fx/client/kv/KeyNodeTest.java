@@ -1,9 +1,9 @@
 package io.e3fx.client.kv;
 
-import io.e3fx.client.Bytes;
-import io.e3fx.client.Key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.e3fx.client.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.MalformedException;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,19 +1,19 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.v3.rpc.ByteRange;
-import io.e3fx.client.v3.rpc.V3Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.ClientOptions;
+import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.Action;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.kv.Event;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyHistory.Coverage;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;

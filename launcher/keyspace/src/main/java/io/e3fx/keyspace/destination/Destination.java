@@ -1,13 +1,13 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.keyspace.task.MutationTask;
-import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

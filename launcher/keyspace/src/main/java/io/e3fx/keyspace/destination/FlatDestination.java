@@ -1,18 +1,18 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.keyspace.task.TaskFailure;
-import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.TooLargeException;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

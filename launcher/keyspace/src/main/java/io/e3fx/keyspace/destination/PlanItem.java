@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.Optional;
 
 /**

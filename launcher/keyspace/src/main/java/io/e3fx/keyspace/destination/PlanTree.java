@@ -1,12 +1,12 @@
 package io.e3fx.keyspace.destination;
 
-import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;

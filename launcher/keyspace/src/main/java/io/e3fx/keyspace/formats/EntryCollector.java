@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

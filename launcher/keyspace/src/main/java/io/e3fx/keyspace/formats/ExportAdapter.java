@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.client.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

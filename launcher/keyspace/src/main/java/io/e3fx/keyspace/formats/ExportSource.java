@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.FileContents.Naming;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -8,6 +7,7 @@ import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;

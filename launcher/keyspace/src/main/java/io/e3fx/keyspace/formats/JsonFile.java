@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Format;
-import io.e3fx.client.Bytes;
 import java.io.Writer;
 import java.util.List;
 import java.util.Map;

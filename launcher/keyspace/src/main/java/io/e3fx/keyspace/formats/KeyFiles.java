@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.client.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

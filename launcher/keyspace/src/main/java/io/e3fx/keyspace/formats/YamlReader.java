@@ -1,9 +1,9 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.client.Bytes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.TooLargeException;
+import io.e3fx.keyspace.formats.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

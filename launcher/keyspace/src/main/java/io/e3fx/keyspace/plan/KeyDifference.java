@@ -1,9 +1,9 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.keyspace.formats.FileLimits;
 
 /**
  * Limits for operations on many keys. Immutable.

@@ -1,16 +1,16 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.keyspace.destination.PlanItem;
-import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanTree;
-import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItem.TargetState;
+import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyTally.Effect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

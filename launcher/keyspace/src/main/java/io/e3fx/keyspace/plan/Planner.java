@@ -1,27 +1,27 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanTree;
 import io.e3fx.keyspace.formats.FileContents;
+import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Losses;
-import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.v2.V2Destination;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.LostBytes;
-import io.e3fx.client.kv.Revisions;
-import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.TooLargeException;
-import io.e3fx.client.v2.V2Names;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -109,13 +109,16 @@ public final class Planner {
         List<PlanItem> rows = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
-            sources.get(i).nodes().forEach(node -> rows.add(new PlanItem(node, route.place(node.key()), TargetState.FREE)));
+            sources.get(i)
+                    .nodes()
+                    .forEach(node -> rows.add(new PlanItem(node, route.place(node.key()), TargetState.FREE)));
         }
         Destination.Targets targets = destination(keys)
                 .read(transfer.routes().stream().map(Transfer.Route::target).toList(), new PlanTree(rows));
         Set<Bytes> written = new HashSet<>();
         PlanTree tree = targets.tree().mapKeys(item -> {
-            if (item.place() != TargetState.BLOCKED && !written.add(item.target().bytes())) {
+            if (item.place() != TargetState.BLOCKED
+                    && !written.add(item.target().bytes())) {
                 return item.blocked(Blocked.Reason.DUPLICATE);
             }
             return item.existing()

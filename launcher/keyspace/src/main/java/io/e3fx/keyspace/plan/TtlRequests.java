@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.keyspace.v2.NodeWrites;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -9,6 +8,7 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.v2.NodeWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.InFlight;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.InFlight;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.kv.Write;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.task;
 
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Write;
 import java.util.EnumMap;
 import java.util.List;

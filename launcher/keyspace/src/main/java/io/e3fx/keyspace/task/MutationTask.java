@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.task;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;

@@ -2,8 +2,8 @@ package io.e3fx.keyspace.task;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyNode;
 import java.util.Optional;
 
 /** The reason why a task left a key unchanged. Immutable. */

@@ -1,16 +1,16 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.NodeWrites;
-import io.e3fx.client.kv.Action;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Guard;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Write;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.NodeVersion;
-import io.e3fx.client.kv.KeyNode;
 import java.util.List;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;

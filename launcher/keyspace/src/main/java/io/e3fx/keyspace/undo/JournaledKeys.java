@@ -1,28 +1,28 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.keyspace.task.TaskLabel;
-import io.e3fx.keyspace.task.UndoRejection;
-import io.e3fx.keyspace.undo.JournalEntry.Item;
-import io.e3fx.keyspace.v2.DirectoryCapture;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
+import io.e3fx.client.http.RawReply;
+import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.Retries;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Scan;
-import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v2.V2Names;
+import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.undo.JournalEntry.Item;
+import io.e3fx.keyspace.v2.DirectoryCapture;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -289,8 +289,8 @@ public final class JournaledKeys implements KeyAccess {
 
         Recorder(Mutation mutation, Mutation.Listener next) {
             Key first = mutation.groups().getFirst().writes().getFirst().key();
-            this.entry = target.orElseGet(
-                    () -> new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
+            this.entry = target.orElseGet(() ->
+                    new Target(journalHolder.nextNumber(), new TaskLabel(TaskLabel.Activity.WRITE, first.toString())));
             this.mutation = mutation;
             this.next = next;
             this.firstGroup = journalHolder.nextGroups(mutation.groups().size());

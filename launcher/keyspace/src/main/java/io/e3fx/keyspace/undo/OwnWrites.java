@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.keyspace.task.TaskLabel;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
+import io.e3fx.keyspace.task.TaskLabel;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.keyspace.task.UndoRejection;
-import io.e3fx.keyspace.v2.NodeWrites;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.v2.NodeWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

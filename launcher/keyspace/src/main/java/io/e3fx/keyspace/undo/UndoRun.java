@@ -1,5 +1,16 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.LostBytes;
+import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Mutation.Group;
+import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.MutationTask;
@@ -10,17 +21,6 @@ import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.v2.NodeVersion;
 import io.e3fx.keyspace.v2.NodeWrites;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientException;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.LostBytes;
-import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.kv.Mutation.Group;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.kv.WriteOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -144,7 +144,10 @@ public final class UndoRun implements Job {
         for (int item : group) {
             Change change = change(item);
             UndoRequest request = UndoRequest.of(
-                    change, direction, keys.journalHolder().journal(), keys.clock().instant());
+                    change,
+                    direction,
+                    keys.journalHolder().journal(),
+                    keys.clock().instant());
             switch (request) {
                 case UndoRequest.Send(Write write) -> writes.add(write);
                 case UndoRequest.SendIfSame(Write write, KeyNode expected) -> {

@@ -1,12 +1,12 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.TooLargeException;
+import io.e3fx.keyspace.task.UndoRejection;
 import java.util.List;
 import java.util.Optional;
 

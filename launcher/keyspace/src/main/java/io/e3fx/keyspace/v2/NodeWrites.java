@@ -1,18 +1,18 @@
 package io.e3fx.keyspace.v2;
 
-import io.e3fx.keyspace.task.MutationTask;
-import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.keyspace.task.MutationTask;
+import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
 
 /** The guarded writes of an entry that may be a v2 directory, and their failures. Stateless. */

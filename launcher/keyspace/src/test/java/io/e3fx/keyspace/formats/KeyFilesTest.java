@@ -3,9 +3,9 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.client.Bytes;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,8 @@ class KeyFilesTest {
                 .isThrownBy(() -> KeyFiles.read(name, bytes, '/'))
                 .satisfies(rejected -> {
                     assertThat(rejected.fault()).isEqualTo(fault);
-                    assertThat(Arrays.copyOf(rejected.arguments(), facts.length)).isEqualTo(facts);
+                    assertThat(Arrays.copyOf(rejected.arguments(), facts.length))
+                            .isEqualTo(facts);
                 });
     }
 
@@ -391,7 +392,8 @@ class KeyFilesTest {
                 {"action":"get","node":{"key":"/app","dir":true,
                  "nodes":[{"key":"/app/a","value":"1","modifiedIndex":4,"createdIndex":4}],"modifiedIndex":4,"createdIndex":4}}
                 """, Fault.V2_RESPONSE);
-        assertRejected("consul.json", "[\n{\"key\":\"app/port\",\"flags\":0,\"value\":\"ODA4MA==\"}\n]\n", Fault.CONSUL);
+        assertRejected(
+                "consul.json", "[\n{\"key\":\"app/port\",\"flags\":0,\"value\":\"ODA4MA==\"}\n]\n", Fault.CONSUL);
         assertRejected("etcdctl-plain.txt", "/app/a\n1\n/app/b\n2\n", Fault.UNKNOWN, "etcdctl-plain.txt");
     }
 

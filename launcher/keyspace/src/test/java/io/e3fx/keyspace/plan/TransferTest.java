@@ -2,10 +2,10 @@ package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.plan.Transfer.Fault;
 import io.e3fx.keyspace.plan.Transfer.Kind;
 import io.e3fx.keyspace.plan.Transfer.Route;
-import io.e3fx.client.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

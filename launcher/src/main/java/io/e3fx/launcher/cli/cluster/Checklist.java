@@ -55,7 +55,8 @@ final class Checklist {
             case ClusterEvent.Paused(var member) -> put(member, Step.IN_PROGRESS, "paused");
             case ClusterEvent.Resumed(var member) -> put(member, Step.IN_PROGRESS, "resumed");
             case ClusterEvent.Stopped(var member) -> put(member, Step.FAILED, "stopped");
-            case ClusterEvent.StillStarting(var member) -> put(member, Step.IN_PROGRESS, "not ready yet, still waiting");
+            case ClusterEvent.StillStarting(var member) ->
+                put(member, Step.IN_PROGRESS, "not ready yet, still waiting");
             case ClusterEvent.Died(var member, var _, var _) -> put(member, Step.FAILED, "exited");
             case ClusterEvent.Added(var member, var _) -> put(member, Step.WAITING, "added");
             case ClusterEvent.Wiped(var member) -> put(member, Step.WAITING, "wiped");

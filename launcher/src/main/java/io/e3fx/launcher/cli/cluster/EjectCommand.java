@@ -6,11 +6,11 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cli.eject.Ejection;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,8 +79,8 @@ public final class EjectCommand implements Callable<Integer> {
         List<MemberLayout> wanted = MemberNames.allOr(status, members).stream()
                 .map(ClusterStatus.ObservedMember::member)
                 .toList();
-        Ejection ejection =
-                new Ejection(status.layout(), wanted, runtime, owner(status.layout().folder()));
+        Ejection ejection = new Ejection(
+                status.layout(), wanted, runtime, owner(status.layout().folder()));
         context.console().out().print(ejection.text(format));
         keepBuild();
         return ExitCode.OK;

@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Quoting;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;

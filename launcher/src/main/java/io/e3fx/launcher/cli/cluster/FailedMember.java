@@ -1,11 +1,10 @@
 package io.e3fx.launcher.cli.cluster;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.ClusterStatus;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.cluster;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
-import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;

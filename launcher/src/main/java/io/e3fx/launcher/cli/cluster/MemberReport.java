@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.ClientLimits;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.Key;
+import io.e3fx.client.Reply;
+import io.e3fx.client.admin.MemberFaults;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
-import io.e3fx.client.Reply;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.admin.MemberFaults;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.MemberAdmin;
@@ -27,7 +27,10 @@ import java.util.OptionalLong;
  * @param response absent if it did not respond
  */
 record MemberReport(
-        ClusterStatus.ObservedMember seen, boolean isServing, Optional<Response> response, Optional<MemberFaults> faults)
+        ClusterStatus.ObservedMember seen,
+        boolean isServing,
+        Optional<Response> response,
+        Optional<MemberFaults> faults)
         implements MemberPoller.Claim {
 
     /** A healthy local member responds within milliseconds. */

@@ -5,10 +5,10 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.YesOption;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,9 @@ public final class SaveCommand implements Callable<Integer> {
                 known.save(file);
             }
         }
-        context.console().out().println(known.name() + ": saved to " + file + " (" + Sizes.text(Files.size(file)) + ")");
+        context.console()
+                .out()
+                .println(known.name() + ": saved to " + file + " (" + Sizes.text(Files.size(file)) + ")");
         return ExitCode.OK;
     }
 }

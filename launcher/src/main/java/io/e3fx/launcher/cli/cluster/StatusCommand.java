@@ -1,20 +1,20 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.client.cluster.MemberPoller;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
-import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.cluster.MemberPoller;
-import io.e3fx.client.admin.SpaceQuota;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterStatus.Ownership;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;

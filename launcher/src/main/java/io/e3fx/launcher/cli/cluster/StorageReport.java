@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
-import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.text.Sizes;

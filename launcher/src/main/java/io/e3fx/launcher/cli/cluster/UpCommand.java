@@ -6,13 +6,12 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemoryOption;
 import io.e3fx.launcher.cli.command.YesOption;
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.snapshot.LaterWrites;
 import java.io.IOException;
@@ -208,7 +207,11 @@ public final class UpCommand implements Callable<Integer> {
     private ClusterSpec requestedSpec() {
         try {
             return new ClusterSpec(
-                    toOptionalInt(members), toOptionalInt(basePort), hostWhitelist, memory.value(), from.map(SavedCluster::new));
+                    toOptionalInt(members),
+                    toOptionalInt(basePort),
+                    hostWhitelist,
+                    memory.value(),
+                    from.map(SavedCluster::new));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -1,24 +1,24 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cli.command.CommandContext;
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
-import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
-import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.Quorum;
-import io.e3fx.launcher.cluster.StorageStatus;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -201,14 +201,16 @@ public final class UpReport implements ClusterListener {
             return;
         }
         storageProblems = lines;
-        (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines).forEach(this::printWithTime);
+        (lines.isEmpty() ? List.of("no alarms are active, and the disk has free space") : lines)
+                .forEach(this::printWithTime);
     }
 
     /** Warns that running members keep their current heap size until they are restarted. */
     void memoryPending(String cluster) {
         console.out()
                 .println("The memory setting is saved, but running members keep their current heap: restart"
-                        + " them with '" + ClusterName.commandLine("down", cluster) + "' and '" + ClusterName.commandLine("up", cluster)
+                        + " them with '" + ClusterName.commandLine("down", cluster) + "' and '"
+                        + ClusterName.commandLine("up", cluster)
                         + "'.");
     }
 
@@ -253,8 +255,8 @@ public final class UpReport implements ClusterListener {
 
     private static String nextCommands(ClusterLayout layout) {
         String name = String.valueOf(layout.folder().getFileName());
-        return "list them with '" + ClusterName.commandLine("ps", name) + "', stop them with '" + ClusterName.commandLine("down", name)
-                + "'.";
+        return "list them with '" + ClusterName.commandLine("ps", name) + "', stop them with '"
+                + ClusterName.commandLine("down", name) + "'.";
     }
 
     /**

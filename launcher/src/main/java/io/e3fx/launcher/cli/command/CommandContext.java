@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cli.command;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.snapshot.LaterWrites;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.command;
 
-import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 
 /** Thrown when a command fails. The message is a single line for the user. */
 public final class CommandFailure extends Exception {
@@ -18,8 +18,8 @@ public final class CommandFailure extends Exception {
     public static CommandFailure notRunning(KnownCluster cluster) {
         return new CommandFailure(
                 ExitCode.NOT_RUNNING,
-                "cluster '" + cluster.name() + "' is not running: start it with '" + ClusterName.commandLine("up", cluster.name())
-                        + "'");
+                "cluster '" + cluster.name() + "' is not running: start it with '"
+                        + ClusterName.commandLine("up", cluster.name()) + "'");
     }
 
     public int exitCode() {

@@ -28,7 +28,8 @@ public final class MemberNames {
     }
 
     /** Returns the named members without duplicates, or all members if {@code names} is empty. */
-    public static List<ClusterStatus.ObservedMember> allOr(ClusterStatus status, List<String> names) throws CommandFailure {
+    public static List<ClusterStatus.ObservedMember> allOr(ClusterStatus status, List<String> names)
+            throws CommandFailure {
         if (names.isEmpty()) {
             return status.members();
         }

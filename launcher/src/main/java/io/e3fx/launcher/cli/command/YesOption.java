@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.command;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.io.IOException;
 import picocli.CommandLine.Option;

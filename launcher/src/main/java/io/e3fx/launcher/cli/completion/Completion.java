@@ -111,7 +111,10 @@ public final class Completion {
 
     /** Returns the qualified names of all subcommands. */
     List<String> paths() {
-        return nodes.stream().map(CommandNode::path).filter(path -> !path.isEmpty()).toList();
+        return nodes.stream()
+                .map(CommandNode::path)
+                .filter(path -> !path.isEmpty())
+                .toList();
     }
 
     /**

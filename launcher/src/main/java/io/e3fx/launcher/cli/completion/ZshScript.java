@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.completion;
 
-import io.e3fx.launcher.cli.completion.Completion.CommandOption;
 import io.e3fx.launcher.cli.completion.Completion.CommandNode;
+import io.e3fx.launcher.cli.completion.Completion.CommandOption;
 import io.e3fx.launcher.cli.completion.Completion.Value;
 import io.e3fx.launcher.cli.eject.Quoting;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
-import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
-import io.e3fx.launcher.cluster.doctor.MachineCheck;
 import io.e3fx.launcher.cluster.MachineFinding;
+import io.e3fx.launcher.cluster.doctor.MachineCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.diagnostics;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.usage.Space;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.diagnostics;
 
-import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentEvent;
 import io.e3fx.launcher.experiment.Observation;

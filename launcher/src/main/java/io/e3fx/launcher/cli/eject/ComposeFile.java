@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.eject;
 
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.eject;
 
-import io.e3fx.launcher.cluster.spec.ClusterLayout;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.e3fx.launcher.cli.members;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.TimeSpanOption;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
 import java.util.Optional;
@@ -140,7 +140,8 @@ public final class FaultCommands {
         }
 
         @Override
-        void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
+        void run(KnownCluster known, ClusterStatus status)
+                throws CommandFailure, ClusterException, InterruptedException {
             if (member.isPresent()) {
                 requireUp(known, status, member.get());
             }

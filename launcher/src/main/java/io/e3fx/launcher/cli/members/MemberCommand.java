@@ -5,12 +5,12 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,7 +66,8 @@ abstract class MemberCommand implements Callable<Integer> {
      *
      * @throws CommandFailure otherwise, with a suggested fix
      */
-    static ClusterStatus.ObservedMember requireUp(KnownCluster known, ClusterStatus status, String name) throws CommandFailure {
+    static ClusterStatus.ObservedMember requireUp(KnownCluster known, ClusterStatus status, String name)
+            throws CommandFailure {
         ClusterStatus.ObservedMember member = MemberNames.require(status, name);
         requireRunning(known, status);
         return switch (member.state()) {

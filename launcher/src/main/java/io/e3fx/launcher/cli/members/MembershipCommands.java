@@ -5,12 +5,11 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cli.command.YesOption;
-import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -71,7 +70,8 @@ public final class MembershipCommands {
         }
 
         @Override
-        void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
+        void run(KnownCluster known, ClusterStatus status)
+                throws CommandFailure, ClusterException, InterruptedException {
             requireRunning(known, status);
             if (name.isPresent() && !ClusterName.isValid(name.get())) {
                 throw new CommandFailure(

@@ -200,7 +200,8 @@ public final class MachineCheck {
         if (!cluster.exists()) {
             OtherClusterPorts otherPorts = otherPorts();
             List<MachineFinding> findings = new ArrayList<>();
-            ClusterSpec.defaultPorts().forEach((member, wanted) -> findings.addAll(checkNewPorts(member, wanted, otherPorts)));
+            ClusterSpec.defaultPorts()
+                    .forEach((member, wanted) -> findings.addAll(checkNewPorts(member, wanted, otherPorts)));
             return findings;
         }
         try {

@@ -1,12 +1,12 @@
 package io.e3fx.launcher.cluster.files;
 
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
-import io.e3fx.files.AtomicFile;
-import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +142,8 @@ public final class ClusterFiles {
     }
 
     public void markDetached() throws IOException {
-        AtomicFile.write(detachedMarker, "While this file exists, the members keep running after their owner process exits.\n");
+        AtomicFile.write(
+                detachedMarker, "While this file exists, the members keep running after their owner process exits.\n");
     }
 
     public void clearDetached() throws IOException {

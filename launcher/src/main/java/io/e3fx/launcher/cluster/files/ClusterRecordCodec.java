@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cluster.files;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.ClusterSettings;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.MemberMemory;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;

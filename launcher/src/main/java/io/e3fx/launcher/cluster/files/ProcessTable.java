@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cluster.files;
 
-import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
+import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

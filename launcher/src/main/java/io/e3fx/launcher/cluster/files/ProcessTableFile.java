@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cluster.files;
 
-import io.e3fx.launcher.cluster.process.ProcessIdentity;
-import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.files.ProcessTable.Run;
+import io.e3fx.launcher.cluster.process.ProcessIdentity;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,7 +29,9 @@ public final class ProcessTableFile {
             case ClusterEvent.ProcessFound(var member, var pid) -> started(member, pid);
             case ClusterEvent.Stopped(var member) -> exited(member, new Exit(true, OptionalInt.empty()));
             case ClusterEvent.Died(var member, var exitCode, var lastLogLines) ->
-                exited(member, new Exit(false, exitCode, new ProcessState.Failed(exitCode, lastLogLines).failureMessage()));
+                exited(
+                        member,
+                        new Exit(false, exitCode, new ProcessState.Failed(exitCode, lastLogLines).failureMessage()));
             case ClusterEvent.PortShifted _,
                     ClusterEvent.PortsOwnedByOtherCluster _,
                     ClusterEvent.PortsAssigned _,

@@ -13,17 +13,20 @@ final class CommandCodec {
     static String format(ClusterCommand command) {
         return switch (command) {
             case ClusterCommand.Start(var members) -> "start " + String.join(" ", members);
-            case ClusterCommand.StartAfter(var member, var delay) -> "start-after " + member + " " + TimeSpan.format(delay);
+            case ClusterCommand.StartAfter(var member, var delay) ->
+                "start-after " + member + " " + TimeSpan.format(delay);
             case ClusterCommand.Stop(var member) -> "stop " + member;
             case ClusterCommand.Kill(var member) -> "kill " + member;
             case ClusterCommand.Pause(var member) -> "pause " + member;
             case ClusterCommand.Resume(var member) -> "resume " + member;
-            case ClusterCommand.Isolate(var member, var duration) -> "isolate " + member + " " + TimeSpan.format(duration);
+            case ClusterCommand.Isolate(var member, var duration) ->
+                "isolate " + member + " " + TimeSpan.format(duration);
             case ClusterCommand.Slow(var member, var by, var duration) ->
                 "slow " + member + " " + TimeSpan.format(by) + " " + TimeSpan.format(duration);
             case ClusterCommand.Heal(var member) ->
                 "heal" + member.map(name -> " " + name).orElse("");
-            case ClusterCommand.Add(var name) -> "add" + name.map(word -> " " + word).orElse("");
+            case ClusterCommand.Add(var name) ->
+                "add" + name.map(word -> " " + word).orElse("");
             case ClusterCommand.Remove(var member) -> "remove " + member;
             case ClusterCommand.Wipe(var member) -> "wipe " + member;
             case ClusterCommand.Down() -> "down";

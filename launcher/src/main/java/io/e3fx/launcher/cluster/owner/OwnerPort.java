@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cluster.owner;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.files.AtomicFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,8 +1,6 @@
 package io.e3fx.launcher.cluster.ports;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 

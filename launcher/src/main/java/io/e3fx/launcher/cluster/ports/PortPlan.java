@@ -1,14 +1,13 @@
 package io.e3fx.launcher.cluster.ports;
 
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterEvent.PortShifted;
+import io.e3fx.launcher.cluster.spec.ClusterEvent.PortUse;
+import io.e3fx.launcher.cluster.spec.ClusterEvent.PortsOwnedByOtherCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import java.util.NoSuchElementException;
-import io.e3fx.launcher.cluster.spec.ClusterEvent.PortShifted;
-import io.e3fx.launcher.cluster.spec.ClusterEvent.PortUse;
-import io.e3fx.launcher.cluster.spec.ClusterEvent.PortsOwnedByOtherCluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -54,7 +54,8 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
     }
 
     /** Assigns ports to a new cluster, skipping those that are in use or belong to another cluster. */
-    public static PortPlan bootstrapping(SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
+    public static PortPlan bootstrapping(
+            SequencedMap<String, MemberPorts> wanted, OtherClusterPorts otherPorts, PortProbe probe)
             throws ClusterException {
         Planner planner = new Planner(probe, otherPorts, wanted);
         for (Map.Entry<String, MemberPorts> member : wanted.entrySet()) {

@@ -45,7 +45,8 @@ public sealed interface ProcessState {
      *     another owner started the process
      * @param blocker the reason why the process could not be started, if known
      */
-    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker) implements ProcessState {
+    record Failed(OptionalInt exitCode, List<String> lastLogLines, Optional<ClusterRejection> blocker)
+            implements ProcessState {
         /** The exit status that shells use for a process that could not be started. */
         public static final int NOT_STARTED = 127;
 

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster.spec;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.AccessDeniedException;
-import java.io.IOException;
 import java.util.Optional;
 
 /** Thrown when an operation on a local cluster fails. The one-line message gives the user the cause and a fix. */

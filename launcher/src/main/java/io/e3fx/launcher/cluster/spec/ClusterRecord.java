@@ -28,7 +28,8 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
      * @param preferredClientPort the preferred client port, which the member uses whenever it is free
      * @param unfinished the membership change in progress for this member, if any
      */
-    public record Entry(String name, MemberPorts ports, int preferredClientPort, Origin origin, Optional<Unfinished> unfinished) {
+    public record Entry(
+            String name, MemberPorts ports, int preferredClientPort, Origin origin, Optional<Unfinished> unfinished) {
 
         public Entry {
             // The name is used in file names.

@@ -17,7 +17,8 @@ import java.util.Optional;
 public record ClusterSettings(Optional<String> token, Optional<String> hostWhitelist, Optional<MemberMemory> memory) {
 
     /** The node's defaults. */
-    public static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final ClusterSettings NONE =
+            new ClusterSettings(Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final int TOKEN_BYTES = 8;
 

@@ -1,10 +1,10 @@
 package io.e3fx.client.v3.rpc;
 
-import io.e3fx.client.v3.V3Client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;

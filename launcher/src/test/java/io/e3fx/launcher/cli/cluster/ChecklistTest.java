@@ -2,8 +2,8 @@ package io.e3fx.launcher.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;

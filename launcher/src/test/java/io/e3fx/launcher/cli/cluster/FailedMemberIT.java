@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cli.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.launcher.cli.CommandProcess;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.command.ExitCode;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.e3fx.launcher.cluster.AwkwardFolder;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

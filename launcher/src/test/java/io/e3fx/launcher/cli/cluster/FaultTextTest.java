@@ -1,12 +1,12 @@
 package io.e3fx.launcher.cli.cluster;
 
-import io.e3fx.launcher.cli.command.JsonOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.admin.MemberFault;
 import io.e3fx.client.admin.MemberFault.Direction;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.admin.MemberFaults;
+import io.e3fx.launcher.cli.command.JsonOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

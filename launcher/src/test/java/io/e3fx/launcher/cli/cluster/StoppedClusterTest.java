@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.cluster;
 
-import io.e3fx.launcher.cli.CommandRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.nio.file.Files;

@@ -1,22 +1,22 @@
 package io.e3fx.launcher.cli.command;
 
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.ClientLimits;
 import io.e3fx.launcher.cli.AuthIT;
 import io.e3fx.launcher.cli.CommandDocument;
 import io.e3fx.launcher.cli.CommandProcess;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.JsonShape;
-import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.e3fx.client.ClientLimits;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentRun;
 import io.e3fx.launcher.experiment.Outcome;

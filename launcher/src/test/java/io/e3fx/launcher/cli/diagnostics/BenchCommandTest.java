@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.diagnostics;
 
-import io.e3fx.launcher.cli.CommandRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cli.CommandRun;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -3,12 +3,12 @@ package io.e3fx.launcher.cli.eject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cli.eject.Ejection.Format;
+import io.e3fx.launcher.cluster.NodeCommand;
+import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.launcher.cluster.NodeCommand;
-import io.e3fx.launcher.cluster.NodeRuntime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

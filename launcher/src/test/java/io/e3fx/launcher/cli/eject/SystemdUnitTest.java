@@ -3,10 +3,10 @@ package io.e3fx.launcher.cli.eject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
+import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.launcher.cluster.NodeRuntime;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cli.etcdctl;
 
-import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
-import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
+import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

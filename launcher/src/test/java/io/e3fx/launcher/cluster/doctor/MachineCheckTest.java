@@ -1,12 +1,12 @@
 package io.e3fx.launcher.cluster.doctor;
 
-import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.MachineFinding;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.launcher.cluster.ports.PortProbe;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MachineFinding;
 import io.e3fx.launcher.cluster.MachineFinding.Verdict;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.ports.PortProbe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,20 +1,20 @@
 package io.e3fx.launcher.cluster.files;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
+import io.e3fx.launcher.cluster.files.ProcessTable.Run;
 import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
-import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
-import io.e3fx.launcher.cluster.files.ProcessTable.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

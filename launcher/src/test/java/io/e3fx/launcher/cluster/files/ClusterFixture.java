@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cluster.files;
 
-import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;

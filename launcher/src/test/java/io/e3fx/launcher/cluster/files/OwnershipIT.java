@@ -1,5 +1,13 @@
 package io.e3fx.launcher.cluster.files;
 
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
@@ -10,14 +18,6 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientLimits;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.v2.V2Client;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

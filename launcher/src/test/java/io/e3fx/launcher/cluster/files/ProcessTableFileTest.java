@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster.files;
 
-import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.files.ProcessTable.Run;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -25,7 +25,8 @@ class ProcessTableFileTest {
                 new ClusterEvent.ProcessStarted("etcd1", ProcessHandle.current().pid()));
         first.close();
         ProcessTableFile next = new ProcessTableFile(files);
-        next.onEvent(new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
+        next.onEvent(
+                new ClusterEvent.ProcessFound("etcd1", ProcessHandle.current().pid()));
 
         next.onEvent(new ClusterEvent.Stopped("etcd1"));
         first.onEvent(new ClusterEvent.Died("etcd1", OptionalInt.empty(), List.of()));

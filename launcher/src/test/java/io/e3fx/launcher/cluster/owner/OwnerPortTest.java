@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cluster.owner;
 
-import io.e3fx.launcher.cluster.files.ClusterFiles;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -157,7 +157,8 @@ class OwnerPortTest {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
         Files.writeString(
-                files.commandPortFile(), link.port() + " " + "0".repeat(link.secret().length()));
+                files.commandPortFile(),
+                link.port() + " " + "0".repeat(link.secret().length()));
 
         assertThat(OwnerLink.find(files)).isEmpty();
         assertThat(OwnerLink.isOwned(files)).isFalse();

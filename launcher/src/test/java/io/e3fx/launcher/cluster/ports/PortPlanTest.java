@@ -1,14 +1,14 @@
 package io.e3fx.launcher.cluster.ports;
 
-import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.launcher.cluster.spec.ClusterEvent.PortShifted;
 import io.e3fx.launcher.cluster.spec.ClusterEvent.PortUse;
 import io.e3fx.launcher.cluster.spec.ClusterEvent.PortsOwnedByOtherCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +88,8 @@ class PortPlanTest {
         assertThat(twice.entry("etcd1").ports().clientPort()).isEqualTo(2399);
 
         assertThat(again(twice, busy()).applyTo(twice)).isEqualTo(created);
-        assertThat(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy()).applyTo(twice))
+        assertThat(PortPlan.restarting(twice, List.of("etcd1"), otherPorts("a", usual()), busy())
+                        .applyTo(twice))
                 .isEqualTo(twice);
     }
 
@@ -204,8 +205,7 @@ class PortPlanTest {
     }
 
     private static PortPlan restarting(SequencedMap<String, MemberPorts> stored, PortProbe probe) throws Exception {
-        return PortPlan.restarting(
-                ClusterRecord.bootstrap(stored), stored.keySet(), OtherClusterPorts.NONE, probe);
+        return PortPlan.restarting(ClusterRecord.bootstrap(stored), stored.keySet(), OtherClusterPorts.NONE, probe);
     }
 
     private static OtherClusterPorts otherPorts(String name, Map<String, MemberPorts> members) {

@@ -1,15 +1,15 @@
 package io.e3fx.launcher.cluster.process;
 
-import io.e3fx.launcher.cluster.ChangingCluster;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.files.Folders;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.admin.MemberFault.Effect;
+import io.e3fx.files.Folders;
+import io.e3fx.launcher.cluster.ChangingCluster;
 import io.e3fx.launcher.cluster.ChangingCluster.ClusterNode;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -114,8 +114,10 @@ class ClusterSpecTest {
 
     @Test
     void infersMissingBasePortFromMemberPorts() {
-        assertThat(basePort(4001).matchesBasePort(existing(ANY, 4001, 4011, 4021))).isTrue();
-        assertThat(basePort(4001).matchesBasePort(existing(ANY, 4001, 4051, 4021))).isFalse();
+        assertThat(basePort(4001).matchesBasePort(existing(ANY, 4001, 4011, 4021)))
+                .isTrue();
+        assertThat(basePort(4001).matchesBasePort(existing(ANY, 4001, 4051, 4021)))
+                .isFalse();
         assertThat(basePort(65_534).matchesBasePort(existing(ANY, 4001, 4011, 4021)))
                 .isFalse();
     }

@@ -1,8 +1,5 @@
 package io.e3fx.launcher.cluster.spec;
 
-import io.e3fx.launcher.cluster.NodeCommand;
-import io.e3fx.launcher.cluster.NodeRuntime;
-import io.e3fx.launcher.cluster.files.ClusterFixture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -10,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.json.JsonObject;
+import io.e3fx.launcher.cluster.NodeCommand;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.messages.CompactionRequest;
 import io.e3fx.messages.DeleteRangeRequest;
 import io.e3fx.messages.MessageJson;

@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cluster.spec;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -138,8 +138,7 @@ final class AdminFaults {
         return switch (form.firstText("effect").orElse("")) {
             case "drop" -> new Effect.Drop();
             case "refuse" -> new Effect.Refuse();
-            case "delay" ->
-                new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, MAX_DELAY.toMillis())));
+            case "delay" -> new Effect.Delay(Duration.ofMillis(number(form, "delayMillis", 1, MAX_DELAY.toMillis())));
             default -> throw new BadRequestException("effect must be drop, delay or refuse");
         };
     }

@@ -23,7 +23,8 @@ public record RpcLimits(
         int resetsPerSecond,
         Keepalive keepalive) {
     /** The status of a request that does not fit in the shared memory budget. */
-    public static final CallStatus NO_CAPACITY = new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+    public static final CallStatus NO_CAPACITY =
+            new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     /**
      * Pings in both directions. The server sends none unless interval and timeout are positive.

@@ -1,9 +1,9 @@
 package io.e3fx.node.api.http;
 
-import io.e3fx.node.api.http.connection.ClientCertificate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.json.JsonObject;
+import io.e3fx.node.api.http.connection.ClientCertificate;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -47,7 +47,8 @@ final class HealthEndpoints {
     /** The result of one check; {@code failure} is empty if it passed. */
     private record Check(String name, Optional<String> failure) {
         String line() {
-            return failure.map(reasonText -> "[-]" + name + " failed: " + reasonText).orElseGet(() -> "[+]" + name + " ok");
+            return failure.map(reasonText -> "[-]" + name + " failed: " + reasonText)
+                    .orElseGet(() -> "[+]" + name + " ok");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.e3fx.node.api.v2;
 
+import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.auth.BasicCredentials;
 import io.e3fx.node.api.http.auth.RootCheck;
-import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.machine.State;
@@ -139,7 +139,8 @@ final class AccessControl {
     private void check(ServerExchange exchange, Requirement requirement, Claim claim, Runnable granted) {
         exchange.whenDone(
                 passwords.check(claim.auth(), claim.user(), claim.password()),
-                isCorrect -> finish(exchange, requirement, isCorrect && stillAllows(claim.user(), requirement), granted),
+                isCorrect ->
+                        finish(exchange, requirement, isCorrect && stillAllows(claim.user(), requirement), granted),
                 failure -> respondFailure(exchange, failure));
     }
 

@@ -47,7 +47,8 @@ final class AuthChanges {
             case AuthOutcome.Done() -> {
                 exchange.respond(200, ContentType.JSON, NOTHING);
             }
-            case AuthOutcome.Rejected(AuthRejection rejection) -> exchange.respondMessage(status(rejection), rejection.message());
+            case AuthOutcome.Rejected(AuthRejection rejection) ->
+                exchange.respondMessage(status(rejection), rejection.message());
         }
     }
 

@@ -138,7 +138,8 @@ final class MembersEndpoint {
                 });
     }
 
-    private static void respondRejected(ServerExchange exchange, Command.MemberChange change, Membership.Problem problem) {
+    private static void respondRejected(
+            ServerExchange exchange, Command.MemberChange change, Membership.Problem problem) {
         switch (problem) {
             case ID_EXISTS -> exchange.respondMessage(409, "membership: ID exists");
             case PEER_URL_EXISTS -> exchange.respondMessage(409, "membership: peerURL exists");

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.auth.JsonWebTokens;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.v3.AuthStore;
 import io.e3fx.node.v3.Caller;
 import java.time.InstantSource;

@@ -11,11 +11,11 @@ import io.e3fx.messages.MemberRemoveResponse;
 import io.e3fx.messages.MemberUpdateRequest;
 import io.e3fx.messages.MemberUpdateResponse;
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.rpc.Rpc;
-import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
@@ -157,7 +157,8 @@ final class ClusterService {
                         .build());
     }
 
-    private <M> void change(Call call, Command.MemberChange change, Responder<M> responder, Function<Applied, M> response) {
+    private <M> void change(
+            Call call, Command.MemberChange change, Responder<M> responder, Function<Applied, M> response) {
         context.readAsClusterRoot(
                 call,
                 ServiceContext.Consistency.LINEARIZABLE,

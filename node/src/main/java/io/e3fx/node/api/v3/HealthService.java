@@ -3,12 +3,12 @@ package io.e3fx.node.api.v3;
 import io.e3fx.messages.HealthCheckRequest;
 import io.e3fx.messages.HealthCheckResponse;
 import io.e3fx.messages.HealthCheckResponse.ServingStatus;
-import io.e3fx.node.api.http.rpc.ResponseStream;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.rpc.Responder;
-import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.rpc.ResponseStream;
+import io.e3fx.node.api.http.rpc.Rpc;
 import java.util.List;
 
 /** gRPC's Health service. As in etcd, it covers only the server as a whole and always reports SERVING. */

@@ -27,8 +27,7 @@ final class KeyIndex<T> {
     void add(KeyRange keys, T reader) {
         size++;
         ByteString prefix = prefix(keys);
-        byPrefix
-                .computeIfAbsent(prefix, added -> {
+        byPrefix.computeIfAbsent(prefix, added -> {
                     prefixCounts[added.length()]++;
                     return HashMap.newHashMap(1);
                 })

@@ -4,11 +4,11 @@ import com.google.protobuf.Message;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.StatusRequest;
-import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.BidiStream;
+import io.e3fx.node.api.http.rpc.Rpc;
 import java.util.List;
 
 /** Rejects all calls on a learner except serializable ranges, Status and Snapshot, as etcd 3.5 does. Thread-safe. */

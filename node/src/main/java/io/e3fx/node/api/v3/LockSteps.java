@@ -1,11 +1,11 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.v3.RequestCheck;
@@ -30,7 +30,10 @@ record LockSteps(ServiceContext context) {
 
     /** Proposes a request and passes the result to {@code next}, possibly on the apply thread. */
     <R extends V3Response> void propose(
-            Call call, V3Request<R> request, Consumer<CallStatus> onRejected, BiConsumer<? super R, ResponseHeader> next) {
+            Call call,
+            V3Request<R> request,
+            Consumer<CallStatus> onRejected,
+            BiConsumer<? super R, ResponseHeader> next) {
         Responder<Runnable> step = new Step(onRejected);
         RequestCheck.rejection(request, MAX_TXN_OPS)
                 .ifPresentOrElse(

@@ -2,9 +2,9 @@ package io.e3fx.node.api.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.rpc.ResponseStream;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.ResponseStream;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.KeyValue;

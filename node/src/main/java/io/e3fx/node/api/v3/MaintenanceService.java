@@ -14,13 +14,13 @@ import io.e3fx.messages.SnapshotRequest;
 import io.e3fx.messages.SnapshotResponse;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.StatusResponse;
-import io.e3fx.node.api.http.rpc.ResponseStream;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.rpc.Responder;
-import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.rpc.ResponseStream;
+import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Leadership;
@@ -202,8 +202,8 @@ final class MaintenanceService {
     /** Hashes on a separate thread, because hashing is slow and would block a shared thread. */
     private static <M> void respondWithHash(
             Applied applied, long atRevision, Responder<M> responder, IntFunction<M> response) {
-        Thread.startVirtualThread(() ->
-                responder.send(response.apply(KeyspaceHash.of(applied.state().v3().keyspace(), atRevision))));
+        Thread.startVirtualThread(() -> responder.send(
+                response.apply(KeyspaceHash.of(applied.state().v3().keyspace(), atRevision))));
     }
 
     private void moveLeader(Call call, MoveLeaderRequest request, Responder<MoveLeaderResponse> responder) {

@@ -1,9 +1,9 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.LeaderResponse;
-import io.e3fx.node.api.http.rpc.ResponseStream;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.ResponseStream;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.KeyValue;
 import io.e3fx.node.v3.V3Store;

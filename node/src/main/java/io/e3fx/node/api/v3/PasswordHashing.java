@@ -8,12 +8,12 @@ import io.e3fx.messages.AuthUserChangePasswordRequest;
 import io.e3fx.messages.AuthUserChangePasswordResponse;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.messages.AuthenticateResponse;
-import io.e3fx.node.api.http.auth.BasicCredentials;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.auth.JsonWebTokens;
-import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.auth.BasicCredentials;
+import io.e3fx.node.api.http.auth.JsonWebTokens;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.EtcdApi;
@@ -95,7 +95,9 @@ final class PasswordHashing {
             Responder<AuthenticateResponse> responder) {
         Optional<JsonWebTokens> jwt = context.callers().settings().jwt();
         ServiceContext.whenDone(
-                responder, context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()), isCorrect -> {
+                responder,
+                context.bcrypt().check(request.getPassword().getBytes(UTF_8), password.text()),
+                isCorrect -> {
                     if (!isCorrect) {
                         responder.reject(Statuses.of(V3Rejection.AUTH_FAILED));
                     } else if (jwt.isPresent()) {

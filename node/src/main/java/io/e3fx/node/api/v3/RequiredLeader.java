@@ -1,11 +1,11 @@
 package io.e3fx.node.api.v3;
 
 import com.google.protobuf.Message;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.rpc.Call;
-import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.rpc.Rpc;
-import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Consensus;
 import java.time.Duration;
 import java.util.HashSet;
@@ -43,7 +43,8 @@ final class RequiredLeader {
      */
     RequiredLeader(Consensus consensus, Duration timeout) {
         this.consensus = consensus;
-        this.nextCheck = CompletableFuture.delayedExecutor(timeout.toMillis() / MAX_FAILED_CHECKS, TimeUnit.MILLISECONDS);
+        this.nextCheck =
+                CompletableFuture.delayedExecutor(timeout.toMillis() / MAX_FAILED_CHECKS, TimeUnit.MILLISECONDS);
     }
 
     /** Wraps a method so that it honours {@code hasleader}. As in etcd, a unary call in progress is not interrupted. */

@@ -1,15 +1,15 @@
 package io.e3fx.node.api.v3;
 
 import io.e3fx.messages.ResponseHeader;
-import io.e3fx.node.api.http.auth.BasicCredentials;
-import io.e3fx.node.api.http.auth.Bcrypt;
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
-import io.e3fx.node.api.http.rpc.Responder;
-import io.e3fx.node.api.http.auth.RootCheck;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.auth.BasicCredentials;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.api.http.auth.RootCheck;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus.Committed;
@@ -162,7 +162,8 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                     case SERIALIZABLE -> () -> stateForToken(call);
                 },
                 applied -> rejection(call, required, applied.state())
-                        .ifPresentOrElse(reason -> responder.reject(Statuses.of(reason)), () -> reader.accept(applied)));
+                        .ifPresentOrElse(
+                                reason -> responder.reject(Statuses.of(reason)), () -> reader.accept(applied)));
     }
 
     /** Like {@link #read}, but requires root. While only v2 has auth enabled, that means a v2 root user. */

@@ -1,7 +1,7 @@
 package io.e3fx.node.api.v3;
 
-import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.api.http.Readiness;
+import io.e3fx.node.api.http.rpc.Call;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.StateListener;

@@ -1,8 +1,8 @@
 package io.e3fx.node.api.v3;
 
+import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.rpc.Rpcs;
-import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.machine.LeaseTimes;
 import io.e3fx.node.machine.MembershipChanges;
 import java.util.ArrayList;

@@ -6,11 +6,11 @@ import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.node.api.http.CallStatus;
+import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.rpc.Call;
-import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.rpc.LazyMessage;
-import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
@@ -47,7 +47,8 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
      *
      * @param rejection yields an error if permission is denied or cannot be checked; usually already complete
      */
-    private record PendingCreate(WatchCreateRequest request, KeyRange keys, CompletableFuture<Optional<CallStatus>> rejection) {}
+    private record PendingCreate(
+            WatchCreateRequest request, KeyRange keys, CompletableFuture<Optional<CallStatus>> rejection) {}
 
     private final Call call;
     private final ServiceContext context;
@@ -197,7 +198,9 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
             WatchFragmenter rest = fragments.get().get();
             return rest == null ? new Next.End<>(FRAGMENTS_DROPPED) : new Next.Response<>(nextFragment(rest));
         }
-        if (due.isEmpty() && pendingCreate.isPresent() && pendingCreate.get().rejection().isDone()) {
+        if (due.isEmpty()
+                && pendingCreate.isPresent()
+                && pendingCreate.get().rejection().isDone()) {
             PendingCreate pending = pendingCreate.get();
             pendingCreate = Optional.empty();
             Optional<CallStatus> rejection = pending.rejection().join();

@@ -229,8 +229,8 @@ final class Handshakes {
                 connectedSinceNanos = now;
             }
             view = response;
-            hasAccepted |=
-                    response != null && (response.verdict() == Verdict.WELCOME || response.verdict() == Verdict.UNKNOWN);
+            hasAccepted |= response != null
+                    && (response.verdict() == Verdict.WELCOME || response.verdict() == Verdict.UNKNOWN);
             return current;
         }
 

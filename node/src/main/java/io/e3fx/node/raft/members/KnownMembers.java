@@ -92,7 +92,8 @@ public final class KnownMembers {
             return;
         }
         boolean isNew = !membership.equals(newest.membership());
-        newest = new ClusterInfo(initialMembers, membership, applied.raftIndex(), newest.voters(), newest.seenDataIds());
+        newest =
+                new ClusterInfo(initialMembers, membership, applied.raftIndex(), newest.voters(), newest.seenDataIds());
         if (isNew) {
             isSaved = false;
             changed.accept(membership);
@@ -102,7 +103,8 @@ public final class KnownMembers {
     /** Records the current voters. */
     synchronized void learn(Set<MemberId> voters) {
         if (!voters.isEmpty() && !voters.equals(newest.voters())) {
-            newest = new ClusterInfo(initialMembers, newest.membership(), newest.raftIndex(), voters, newest.seenDataIds());
+            newest = new ClusterInfo(
+                    initialMembers, newest.membership(), newest.raftIndex(), voters, newest.seenDataIds());
             isSaved = false;
         }
     }
@@ -133,7 +135,8 @@ public final class KnownMembers {
         }
         Map<MemberId, DataId> seenDataIds = new HashMap<>(newest.seenDataIds());
         seenDataIds.put(member, data);
-        ClusterInfo with = new ClusterInfo(initialMembers, newest.membership(), newest.raftIndex(), newest.voters(), seenDataIds);
+        ClusterInfo with =
+                new ClusterInfo(initialMembers, newest.membership(), newest.raftIndex(), newest.voters(), seenDataIds);
         write(with);
         newest = with;
         isSaved = true;

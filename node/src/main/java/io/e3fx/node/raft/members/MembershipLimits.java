@@ -40,7 +40,8 @@ public record MembershipLimits(
      * @param fastPeriod how long the shorter interval applies
      */
     public record HandshakeIntervals(Duration usual, Duration fast, Duration fastPeriod) {
-        static final HandshakeIntervals DEFAULT = new HandshakeIntervals(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
+        static final HandshakeIntervals DEFAULT =
+                new HandshakeIntervals(Duration.ofSeconds(1), Duration.ofMillis(50), Duration.ofSeconds(10));
     }
 
     /**

@@ -54,6 +54,7 @@ final class StartupQuorum {
                 .filter(hasResponded)
                 .count();
         boolean isMajority = 2 * (responded + 1) > others + 1;
-        return responded == others || (isMajority && waitedNanos >= timeouts.all().toNanos());
+        return responded == others
+                || (isMajority && waitedNanos >= timeouts.all().toNanos());
     }
 }

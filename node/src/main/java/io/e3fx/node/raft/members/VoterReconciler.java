@@ -89,7 +89,11 @@ final class VoterReconciler {
     }
 
     VoterReconciler(
-            MemberId self, Ratis ratis, Cluster cluster, MembershipLimits.VoterTimeouts timeouts, LongSupplier nanoTime) {
+            MemberId self,
+            Ratis ratis,
+            Cluster cluster,
+            MembershipLimits.VoterTimeouts timeouts,
+            LongSupplier nanoTime) {
         this.self = self;
         this.ratis = ratis;
         this.cluster = cluster;
@@ -173,8 +177,7 @@ final class VoterReconciler {
         }
         isStalled = isMissing;
         return isStalled
-                && nanoTime.getAsLong() - stalledSinceNanos
-                        > timeouts.pause().toNanos();
+                && nanoTime.getAsLong() - stalledSinceNanos > timeouts.pause().toNanos();
     }
 
     private void nudgeOrAbandon(Step current, Set<MemberId> leaving, Membership membership) {

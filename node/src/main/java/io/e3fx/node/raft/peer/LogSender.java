@@ -248,8 +248,7 @@ final class LogSender extends LogAppenderBase {
             return null;
         }
         // If a request is in flight, its response triggers another check.
-        boolean isCommitDue =
-                inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
+        boolean isCommitDue = inFlight.isEmpty() && commits.isDue(getFollower().getCommitIndex());
         if (!isHeartbeatDue && !hasEntries && !isCommitDue) {
             return null;
         }

@@ -132,8 +132,10 @@ public final class PeerCallHandler implements PeerServer.Service {
             }
             case PeerCalls.PROPOSE -> propose(content);
             case PeerCalls.TRANSFER_LEADERSHIP ->
-                leader.transferLeadership(new MemberId(numberOfCluster(content))).thenApply(_ -> new byte[0]);
-            case PeerCalls.HANDSHAKE -> host.onHandshake(parseHandshake(content)).thenApply(View::toBytes);
+                leader.transferLeadership(new MemberId(numberOfCluster(content)))
+                        .thenApply(_ -> new byte[0]);
+            case PeerCalls.HANDSHAKE ->
+                host.onHandshake(parseHandshake(content)).thenApply(View::toBytes);
             case PeerCalls.TERM -> {
                 parseHandshake(content);
                 yield CompletableFuture.completedFuture(host.term().toBytes());

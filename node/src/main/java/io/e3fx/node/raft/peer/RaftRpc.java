@@ -95,7 +95,8 @@ final class RaftRpc implements RaftServerRpc {
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
             throws IOException {
-        return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.START_ELECTION, request));
+        return StartLeaderElectionReplyProto.parseFrom(
+                call(request.getServerRequest(), PeerCalls.START_ELECTION, request));
     }
 
     private byte[] call(RaftRpcRequestProto header, int kind, MessageLite request) throws IOException {

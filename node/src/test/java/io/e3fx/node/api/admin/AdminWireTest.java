@@ -102,7 +102,8 @@ final class AdminWireTest extends WireTest {
 
     @Test
     void responsesHaveNoCorsHeaders() throws IOException {
-        assertThat(client.send("GET", RAFT, TOKEN).response().headers()).doesNotContainKey("Access-Control-Allow-Origin");
+        assertThat(client.send("GET", RAFT, TOKEN).response().headers())
+                .doesNotContainKey("Access-Control-Allow-Origin");
     }
 
     @Test

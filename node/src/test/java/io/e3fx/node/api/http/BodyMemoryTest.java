@@ -44,7 +44,9 @@ final class BodyMemoryTest {
         assertThat(occupyBudget().body()).isEqualTo(NO_CAPACITY);
         assertThat(second.send("GET", "/v2/keys/second").response().status()).isEqualTo(404);
         String shortForm = "value=" + "x".repeat(8_000);
-        assertThat(second.sendForm("PUT", "/v2/keys/short", shortForm).response().status())
+        assertThat(second.sendForm("PUT", "/v2/keys/short", shortForm)
+                        .response()
+                        .status())
                 .isEqualTo(201);
         String json = "{\"user\":\"ann\",\"password\":\"" + "x".repeat(60_000) + "\"}";
         Response rejected = second.send("PUT", "/v2/auth/users/ann", "Content-Length: " + json.length())
@@ -83,7 +85,8 @@ final class BodyMemoryTest {
         String tooLong = "value=" + "x".repeat(V2Limits.DEFAULT.form().bytes());
         assertThat(first.sendForm("PUT", "/v2/keys/a", tooLong).response().status())
                 .isEqualTo(500);
-        assertThat(first.sendForm("PUT", "/v2/keys/a", LONG).response().status()).isEqualTo(201);
+        assertThat(first.sendForm("PUT", "/v2/keys/a", LONG).response().status())
+                .isEqualTo(201);
     }
 
     /**
@@ -95,7 +98,8 @@ final class BodyMemoryTest {
         while (true) {
             sendHalf();
             for (int attempt = 0; attempt < 20; attempt++) {
-                Response response = second.sendForm("PUT", "/v2/keys/probe", LONG).response();
+                Response response =
+                        second.sendForm("PUT", "/v2/keys/probe", LONG).response();
                 if (response.status() == 500) {
                     return response;
                 }

@@ -1,10 +1,5 @@
 package io.e3fx.node.api.http;
 
-import io.e3fx.node.api.http.rpc.BidiStream;
-import io.e3fx.node.api.http.rpc.Call;
-import io.e3fx.node.api.http.rpc.Responder;
-import io.e3fx.node.api.http.rpc.ResponseStream;
-import io.e3fx.node.api.http.rpc.Rpc;
 import com.google.protobuf.ByteString;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeRequest;
@@ -12,6 +7,11 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.node.api.http.rpc.BidiStream;
+import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.rpc.ResponseStream;
+import io.e3fx.node.api.http.rpc.Rpc;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;

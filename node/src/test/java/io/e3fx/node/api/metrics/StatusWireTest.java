@@ -138,8 +138,8 @@ final class StatusWireTest extends WireTest {
     }
 
     private static State unpublished() {
-        return State.initial(Membership.initial(
-                Map.of("default", List.of(new MemberUrl("http://localhost:2380"))), "etcd-cluster"));
+        return State.initial(
+                Membership.initial(Map.of("default", List.of(new MemberUrl("http://localhost:2380"))), "etcd-cluster"));
     }
 
     private Response get(String path) throws IOException {

@@ -92,7 +92,8 @@ final class AccessWireTest {
         "'', PUT, /v2/auth/users/a/b, 400",
         "'', PUT, /v2/auth/users/a, 401",
     })
-    void servesPermittedRequestsAndReturns401Otherwise(String who, String method, String target, int status) throws IOException {
+    void servesPermittedRequestsAndReturns401Otherwise(String who, String method, String target, int status)
+            throws IOException {
         assertThat(send(method, target, who).status()).isEqualTo(status);
     }
 
@@ -216,7 +217,8 @@ final class AccessWireTest {
     }
 
     private void putJson(String target, String json, String who) throws IOException {
-        Response response = client.sendJson("PUT", target, json, authorization(who)).response();
+        Response response =
+                client.sendJson("PUT", target, json, authorization(who)).response();
         assertThat(response.status()).as(response.body()).isBetween(200, 201);
     }
 

@@ -113,7 +113,9 @@ final class AuthWireTest extends WireTest {
 
         assertThat(put("/v2/auth/users/" + inTarget, json).status()).isEqualTo(201);
         assertThat(get("/v2/auth/users/" + inTarget).status()).isEqualTo(200);
-        assertThat(client.send("DELETE", "/v2/auth/users/" + inTarget).response().status())
+        assertThat(client.send("DELETE", "/v2/auth/users/" + inTarget)
+                        .response()
+                        .status())
                 .isEqualTo(200);
     }
 
@@ -140,7 +142,8 @@ final class AuthWireTest extends WireTest {
 
     @Test
     void missingBodyIsInvalidJson() throws IOException {
-        assertResponse(client.send("PUT", "/v2/auth/users/a").response(), 400, message("Invalid JSON in request body."));
+        assertResponse(
+                client.send("PUT", "/v2/auth/users/a").response(), 400, message("Invalid JSON in request body."));
     }
 
     @Test

@@ -34,7 +34,9 @@ final class CertificateUserTest {
     void certificateUserGetsRolePermissionsWithoutPassword() throws Exception {
         try (InMemoryNode node = start(Certificates.NAMES_USER, "client", "r")) {
             assertThat(get(node, "/v2/keys/r")).isEqualTo(404);
-            assertThat(get(node, "/v2/keys/pub")).as("guest permissions do not apply").isEqualTo(401);
+            assertThat(get(node, "/v2/keys/pub"))
+                    .as("guest permissions do not apply")
+                    .isEqualTo(401);
             assertThat(get(node, "/v2/auth/users")).isEqualTo(401);
         }
     }

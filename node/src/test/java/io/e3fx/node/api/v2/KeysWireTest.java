@@ -209,8 +209,7 @@ final class KeysWireTest extends WireTest {
         "http://h, /",
         "http://h/a/../b, /b",
     })
-    void redirectsPathsAboveRootAndAbsoluteTargets(String target, String location)
-            throws IOException {
+    void redirectsPathsAboveRootAndAbsoluteTargets(String target, String location) throws IOException {
         Response response = client.send("GET", target).response();
         assertThat(response.status()).isEqualTo(301);
         assertThat(response.header("Location")).isEqualTo(location);
@@ -247,7 +246,9 @@ final class KeysWireTest extends WireTest {
 
     @Test
     void quorumTakesPrecedenceOverWait() throws IOException {
-        assertThat(client.send("GET", "/v2/keys?quorum=true&wait=true").response().body())
+        assertThat(client.send("GET", "/v2/keys?quorum=true&wait=true")
+                        .response()
+                        .body())
                 .isEqualTo("{\"action\":\"get\",\"node\":{\"dir\":true}}\n");
     }
 
@@ -263,7 +264,8 @@ final class KeysWireTest extends WireTest {
         "CONNECT, h:1, 404, 404 page not found",
         "GET, /v2, 404, 404 page not found",
     })
-    void unsupportedRequestsGetPlainTextError(String method, String target, int status, String text) throws IOException {
+    void unsupportedRequestsGetPlainTextError(String method, String target, int status, String text)
+            throws IOException {
         Response response = client.send(method, target).response();
 
         assertThat(response.status()).isEqualTo(status);

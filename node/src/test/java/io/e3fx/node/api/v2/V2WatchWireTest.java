@@ -70,7 +70,8 @@ final class V2WatchWireTest {
         set("a", "1");
         set("a", "2");
 
-        Response response = watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=4").response();
+        Response response =
+                watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=4").response();
 
         assertThat(response.body()).contains("\"value\":\"1\"").doesNotContain("\"value\":\"2\"");
         assertThat(response.header("X-Etcd-Index")).isEqualTo("5");
@@ -93,7 +94,8 @@ final class V2WatchWireTest {
         for (int i = 0; i < 1001; i++) {
             set("a", "1");
         }
-        Response response = watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=1").response();
+        Response response =
+                watcher.send("GET", "/v2/keys/a?wait=true&waitIndex=1").response();
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(response.header("X-Etcd-Index")).isEqualTo("1004");

@@ -38,7 +38,9 @@ class VerifiedPasswordsTest {
         Auth changed = AUTH.with(V2Role.GUEST);
 
         assertThat(isCached(changed, user("a", 1), "p")).isFalse();
-        assertThat(isCached(AUTH, user("a", 1), "p")).as("not even for the previous auth state").isFalse();
+        assertThat(isCached(AUTH, user("a", 1), "p"))
+                .as("not even for the previous auth state")
+                .isFalse();
     }
 
     @Test

@@ -85,7 +85,8 @@ class ClusterServiceTest {
     void rejectsInvalidUrls() {
         CallStatus bad = new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
 
-        assertThat(methods.rejection(ADD, MemberAddRequest.getDefaultInstance())).isEqualTo(bad);
+        assertThat(methods.rejection(ADD, MemberAddRequest.getDefaultInstance()))
+                .isEqualTo(bad);
         assertThat(methods.rejection(ADD, add("ftp://h:1"))).isEqualTo(bad);
         assertThat(methods.rejection(UPDATE, MemberUpdateRequest.getDefaultInstance()))
                 .isEqualTo(bad);

@@ -156,7 +156,8 @@ class MaintenanceServiceTest {
 
         assertThat(moveLeaderError(1)).isEqualTo("etcdserver: bad leader transferee");
         methods.administration.failWith(new NotPossibleException("it is 2000 entries behind"));
-        assertThat(moveLeaderError(self)).isEqualTo("etcdserver: leadership transfer failed: it is 2000 entries behind");
+        assertThat(moveLeaderError(self))
+                .isEqualTo("etcdserver: leadership transfer failed: it is 2000 entries behind");
         methods.consensus.loseLeader();
         assertThat(moveLeaderError(self)).isEqualTo("etcdserver: not leader");
     }

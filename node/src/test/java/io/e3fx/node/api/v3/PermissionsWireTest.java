@@ -257,14 +257,14 @@ class PermissionsWireTest {
                 metadata);
     }
 
-    private <R extends Message> String end(String method, Message request, R emptyResponse, Map<String, String> metadata)
-            throws Exception {
+    private <R extends Message> String end(
+            String method, Message request, R emptyResponse, Map<String, String> metadata) throws Exception {
         Status status = unary(method, request, emptyResponse, metadata).end();
         return status.getCode() + " " + (status.getDescription() == null ? "" : status.getDescription());
     }
 
-    private <R extends Message> R response(String method, Message request, R emptyResponse, Map<String, String> metadata)
-            throws Exception {
+    private <R extends Message> R response(
+            String method, Message request, R emptyResponse, Map<String, String> metadata) throws Exception {
         return unary(method, request, emptyResponse, metadata).next();
     }
 

@@ -3,8 +3,8 @@ package io.e3fx.node.api.v3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.api.http.CallStatus;
-import io.e3fx.node.api.http.rpc.Responder;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.rpc.Responder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

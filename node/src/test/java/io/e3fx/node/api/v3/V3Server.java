@@ -2,10 +2,10 @@ package io.e3fx.node.api.v3;
 
 import com.google.protobuf.Message;
 import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.server.ApiServer;
-import io.e3fx.node.api.http.server.ApiSettings;
 import io.e3fx.node.api.http.grpc.GrpcClient;
 import io.e3fx.node.api.http.grpc.ListeningClient;
+import io.e3fx.node.api.http.server.ApiServer;
+import io.e3fx.node.api.http.server.ApiSettings;
 import io.e3fx.node.lease.Lessor;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.v3.Caller;

@@ -9,9 +9,9 @@ import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchProgressRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
-import io.e3fx.node.api.http.rpc.ResponseStream.Next;
 import io.e3fx.node.api.http.rpc.BidiStream;
 import io.e3fx.node.api.http.rpc.Call;
+import io.e3fx.node.api.http.rpc.ResponseStream.Next;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +123,9 @@ final class WatchDriver implements Call {
     /** Summarizes a response: watch ID, revision, kind, and events as {@code key=value} or {@code -key}. */
     static String summary(WatchResponse response) {
         StringBuilder text = new StringBuilder();
-        text.append(response.getWatchId()).append('@').append(response.getHeader().getRevision());
+        text.append(response.getWatchId())
+                .append('@')
+                .append(response.getHeader().getRevision());
         if (response.getCreated()) {
             text.append(" created");
         }

@@ -14,12 +14,12 @@ import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchCreateRequest.FilterType;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
-import io.e3fx.node.api.http.rpc.ResponseStream.Next;
-import io.e3fx.node.api.http.auth.Bcrypt;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.StatusCode;
+import io.e3fx.node.api.http.auth.Bcrypt;
+import io.e3fx.node.api.http.rpc.ResponseStream.Next;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v3.ByteString;
@@ -256,7 +256,9 @@ class WatcherStreamTest {
         assertThat(WatchDriver.summary(driver.exchange(progress()))).isEqualTo("0@2 a=1");
         store.apply(putting("a", "3"), putting("a", "4"));
 
-        assertThat(driver.rest()).extracting(WatchDriver::summary).containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
+        assertThat(driver.rest())
+                .extracting(WatchDriver::summary)
+                .containsExactly("0@3 a=2", "-1@3", "0@4 a=3", "0@5 a=4");
     }
 
     @Test

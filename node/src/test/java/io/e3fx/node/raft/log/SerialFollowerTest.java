@@ -144,7 +144,8 @@ class SerialFollowerTest {
     @Test
     void grantsVoteOnlyAfterSync() throws Exception {
         RequestVoteRequestProto voteRequest = voteRequest();
-        RequestVoteRequestProto before = voteRequest.toBuilder().setPreVote(true).build();
+        RequestVoteRequestProto before =
+                voteRequest.toBuilder().setPreVote(true).build();
         RaftServer follower = new SerialFollower(ratis());
 
         termsFolder = Path.of("does not exist");
@@ -189,7 +190,8 @@ class SerialFollowerTest {
         inFlight();
         SerialFollower candidate = new SerialFollower(ratis());
         candidate.appendEntriesAsync(entries(7));
-        RequestVoteRequestProto before = voteRequest().toBuilder().setPreVote(true).build();
+        RequestVoteRequestProto before =
+                voteRequest().toBuilder().setPreVote(true).build();
         CompletableFuture<Void> prepared =
                 CompletableFuture.runAsync(() -> prepare(candidate, before), Thread.ofVirtual()::start);
         assertThat(prepared).isNotDone();
@@ -230,7 +232,8 @@ class SerialFollowerTest {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
 
-        CompletableFuture<AppendEntriesReplyProto> response = new SerialFollower(ratis()).appendEntriesAsync(entries(7));
+        CompletableFuture<AppendEntriesReplyProto> response =
+                new SerialFollower(ratis()).appendEntriesAsync(entries(7));
         assertThat(response).isNotDone();
 
         flushed.set(7);

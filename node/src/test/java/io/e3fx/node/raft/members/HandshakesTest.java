@@ -46,7 +46,8 @@ class HandshakesTest {
                 responses.add(new CompletableFuture<>());
                 return responses.getLast();
             },
-            new MembershipLimits.HandshakeIntervals(Duration.ofNanos(100), Duration.ofNanos(10), Duration.ofNanos(1000)),
+            new MembershipLimits.HandshakeIntervals(
+                    Duration.ofNanos(100), Duration.ofNanos(10), Duration.ofNanos(1000)),
             () -> nanos);
 
     @Test

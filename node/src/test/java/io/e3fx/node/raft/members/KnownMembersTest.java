@@ -21,8 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KnownMembersTest {
-    private static final InitialMembers INITIAL_MEMBERS = new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
-    private static final MemberId A = INITIAL_MEMBERS.membership().members().getFirst().id();
+    private static final InitialMembers INITIAL_MEMBERS =
+            new InitialMembers("t", new TreeMap<>(Map.of("a", urls(1), "b", urls(2))));
+    private static final MemberId A =
+            INITIAL_MEMBERS.membership().members().getFirst().id();
     private static final DataId FIRST = new DataId(1);
     private static final DataId SECOND = new DataId(2);
 

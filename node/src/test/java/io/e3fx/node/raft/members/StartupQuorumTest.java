@@ -17,7 +17,10 @@ class StartupQuorumTest {
     private final Set<MemberId> contacted = new HashSet<>();
     private long nanos = -7;
     private final StartupQuorum startupQuorum = new StartupQuorum(
-            SELF, contacted::contains, new StartupQuorum.Timeouts(Duration.ofNanos(10), Duration.ofNanos(30)), () -> nanos);
+            SELF,
+            contacted::contains,
+            new StartupQuorum.Timeouts(Duration.ofNanos(10), Duration.ofNanos(30)),
+            () -> nanos);
 
     @Test
     void singleVoterDoesNotWait() {

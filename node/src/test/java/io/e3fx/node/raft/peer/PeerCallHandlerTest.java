@@ -14,8 +14,8 @@ import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.Origin;
-import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.RaftCluster;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.peer.PeerMessages.Handshake;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
@@ -117,7 +117,8 @@ class PeerCallHandlerTest {
                     links.sendHandshake(id, new Handshake(cluster.clusterId(), unknownPeer, data, unknownPeer)),
                     "this is member " + id);
             assertRejected(
-                    links.sendHandshake(id, new Handshake(new ClusterId(1), unknownPeer, data, id)), "cluster ID mismatch");
+                    links.sendHandshake(id, new Handshake(new ClusterId(1), unknownPeer, data, id)),
+                    "cluster ID mismatch");
         }
     }
 
@@ -157,7 +158,8 @@ class PeerCallHandlerTest {
         assertThat(infos).hasSize(1);
         assertThat(infos.getFirst().membership().byId()).containsOnlyKeys(id);
         assertThat(infos.getFirst().voters()).containsExactly(id);
-        assertThat(requests.fetchClusterInfo(List.of(RaftCluster.freeUrl()), QUICK)).isEmpty();
+        assertThat(requests.fetchClusterInfo(List.of(RaftCluster.freeUrl()), QUICK))
+                .isEmpty();
         MemberUrl unknown = new MemberUrl("http://no_such_host.invalid:1");
         assertThat(requests.fetchClusterInfo(List.of(unknown, url), QUICK)).hasSize(1);
     }
@@ -190,7 +192,8 @@ class PeerCallHandlerTest {
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
             CompletableFuture<Void> response = links.propose(three.follower(), batch(1, "/w"));
-            assertThatThrownBy(() -> response.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(NotCommittedException.class);
+            assertThatThrownBy(() -> response.get(10, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(NotCommittedException.class);
         }
     }
 

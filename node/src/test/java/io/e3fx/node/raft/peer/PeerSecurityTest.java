@@ -8,8 +8,8 @@ import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.machine.ClusterInfo;
 import io.e3fx.node.peer.PeerLink;
 import io.e3fx.node.peer.PeerNetwork;
-import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.raft.RaftCluster;
+import io.e3fx.node.raft.StartupRequests;
 import io.e3fx.node.tls.PeerTls;
 import io.e3fx.node.tls.TestTls;
 import io.e3fx.node.tls.TlsSettings;
@@ -218,7 +218,8 @@ class PeerSecurityTest {
         assertResponse(cluster, address, security, "no connection");
     }
 
-    private static void assertResponse(RaftCluster cluster, String address, Optional<PeerTls> security, String response) {
+    private static void assertResponse(
+            RaftCluster cluster, String address, Optional<PeerTls> security, String response) {
         PeerNetwork network = cluster.network(security);
         try (PeerLink link = network.link(new MemberUrl("https://" + address))) {
             byte[] noBatch =

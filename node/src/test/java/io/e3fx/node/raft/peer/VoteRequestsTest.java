@@ -40,8 +40,8 @@ class VoteRequestsTest {
 
     @Test
     void deferredMemberRequestsVotesOnceAllowedAndRetriesDuringBootstrap() throws IOException {
-        Queue<Eligibility> eligibilities = new ArrayDeque<>(
-                List.of(Eligibility.DEFERRED, Eligibility.DEFERRED, Eligibility.BOOTSTRAPPING, Eligibility.BOOTSTRAPPING));
+        Queue<Eligibility> eligibilities = new ArrayDeque<>(List.of(
+                Eligibility.DEFERRED, Eligibility.DEFERRED, Eligibility.BOOTSTRAPPING, Eligibility.BOOTSTRAPPING));
         failures = 1;
         VoteRequests votes = new VoteRequests(this::send, eligibilities::remove, first(), NOTHING);
         votes.requestVote(RequestVoteRequestProto.getDefaultInstance());

@@ -1,6 +1,5 @@
 package io.e3fx.client.v3.rpc;
 
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -9,6 +8,7 @@ import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.ServerFaultException;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.transport.Endpoint;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -61,7 +61,8 @@ public final class GrpcErrors {
     }
 
     /** Creates a rejection for a failed precondition that has no gRPC status of its own. */
-    public static RejectedException rejected(Reason reason, String message, Key path, long revision, Endpoint endpoint) {
+    public static RejectedException rejected(
+            Reason reason, String message, Key path, long revision, Endpoint endpoint) {
         EtcdError error = new EtcdError(
                 reason,
                 httpStatus(GrpcException.FAILED_PRECONDITION),

@@ -2,14 +2,14 @@ package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.http.Relay;
+import io.e3fx.client.http.Transport;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Tunnel;
-import io.e3fx.client.http.Relay;
-import io.e3fx.client.http.Transport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;

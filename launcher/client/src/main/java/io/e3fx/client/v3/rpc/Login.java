@@ -1,8 +1,8 @@
 package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdError;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.AuthenticateRequest;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.messages.KeyValue;
 import java.util.List;

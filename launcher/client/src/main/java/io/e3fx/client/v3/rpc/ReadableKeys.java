@@ -142,7 +142,8 @@ public final class ReadableKeys {
                     .value()
                     .getPermList()
                     .stream()
-                    .filter(permission -> permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
+                    .filter(permission ->
+                            permission.getPermType() == type || permission.getPermType() == Permission.Type.READWRITE)
                     .map(permission -> ByteRange.of(permission.getKey(), permission.getRangeEnd()))
                     .forEach(ranges::add);
         }

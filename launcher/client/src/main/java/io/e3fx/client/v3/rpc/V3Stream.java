@@ -2,10 +2,10 @@ package io.e3fx.client.v3.rpc;
 
 import com.google.protobuf.Message;
 import io.e3fx.client.Attempt;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.transport.Endpoint;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.e3fx.client.v3.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.Endpoint;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,14 +1,14 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.Member;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.Health;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlErrors;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlSession;
 import io.e3fx.launcher.cli.etcdctl.v2.session.UntilInterrupted;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.cluster.Member;
-import io.e3fx.client.v2.Health;
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;

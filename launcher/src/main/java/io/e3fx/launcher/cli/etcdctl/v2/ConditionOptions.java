@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
-import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

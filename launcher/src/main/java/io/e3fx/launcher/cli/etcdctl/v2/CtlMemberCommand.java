@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlErrors;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.PeerUrls;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.cluster.Member;
 import io.e3fx.text.GoFormat;
 import java.io.PrintStream;
 import java.net.URI;

@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Watch;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
 import io.e3fx.launcher.cli.etcdctl.v2.session.UntilInterrupted;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Watch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

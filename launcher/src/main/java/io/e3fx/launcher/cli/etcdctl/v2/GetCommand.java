@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.ReadOption;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
-import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.Reply;
-import io.e3fx.client.v2.ReadOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Guard;
-import io.e3fx.client.Reply;
-import io.e3fx.client.v2.V2Client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

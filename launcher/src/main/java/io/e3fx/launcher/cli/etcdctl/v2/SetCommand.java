@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.kv.Guard;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
-import io.e3fx.client.kv.Guard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
-import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.client.kv.Ttl;
+import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import picocli.CommandLine.Option;
 
 /** The {@code --ttl} option of the write commands. As in etcdctl, zero or less means no expiry. */

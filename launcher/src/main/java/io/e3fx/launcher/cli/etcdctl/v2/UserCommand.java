@@ -1,14 +1,14 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
-import io.e3fx.launcher.cli.etcdctl.v2.session.ConnectionOptions;
-import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
-import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
-import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.v2.AuthClient;
+import io.e3fx.launcher.cli.etcdctl.v2.session.ConnectionOptions;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

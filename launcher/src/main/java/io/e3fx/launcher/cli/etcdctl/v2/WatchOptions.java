@@ -1,9 +1,9 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
-import io.e3fx.launcher.cli.etcdctl.GoTypes;
-import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import picocli.CommandLine.Option;
 
 /** The options shared by {@code watch} and {@code exec-watch}. */

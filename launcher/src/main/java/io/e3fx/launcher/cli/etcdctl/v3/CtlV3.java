@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
-import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

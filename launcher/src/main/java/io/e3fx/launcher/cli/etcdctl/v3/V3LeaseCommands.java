@@ -2,10 +2,10 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.json.JsonObject;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseGrantResponse;
 import io.e3fx.messages.LeaseKeepAliveRequest;
@@ -61,7 +61,8 @@ final class V3LeaseCommands {
         }
         LeaseGrantResponse response;
         try {
-            response = session.send(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(Long.parseLong(ttl)));
+            response =
+                    session.send(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(Long.parseLong(ttl)));
         } catch (EtcdException e) {
             throw new V3CommandException(
                     V3CommandException.FAILED, "failed to grant lease (" + V3Session.problem(e) + ")");
@@ -78,8 +79,8 @@ final class V3LeaseCommands {
     static void revoke(V3Session session) throws V3CommandException, InterruptedException {
         long id = id(session, "lease revoke command needs 1 argument");
         try {
-            LeaseRevokeResponse response =
-                    session.send(V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
+            LeaseRevokeResponse response = session.send(
+                    V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
             session.output().done(response, "lease " + hex(id) + " revoked");
         } catch (EtcdException e) {
             throw new V3CommandException(
@@ -125,7 +126,8 @@ final class V3LeaseCommands {
 
     static void list(V3Session session) throws V3CommandException, InterruptedException {
         LeaseLeasesResponse response = send(session, V3Method.LEASES, LeaseLeasesRequest.newBuilder());
-        List<Long> ids = response.getLeasesList().stream().map(LeaseStatus::getID).toList();
+        List<Long> ids =
+                response.getLeasesList().stream().map(LeaseStatus::getID).toList();
         V3Output output = session.output();
         switch (output.format()) {
             case SIMPLE -> {

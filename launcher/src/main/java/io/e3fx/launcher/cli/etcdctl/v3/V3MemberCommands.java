@@ -1,10 +1,10 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.json.JsonObject;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.json.JsonObject;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.Member;
 import io.e3fx.messages.MemberAddRequest;
@@ -259,7 +259,10 @@ final class V3MemberCommands {
             throws V3CommandException, InterruptedException {
         try {
             String names =
-                    session.sendTo(endpoint, V3Method.ALARM.asRead(), AlarmRequest.newBuilder()).getAlarmsList().stream()
+                    session
+                            .sendTo(endpoint, V3Method.ALARM.asRead(), AlarmRequest.newBuilder())
+                            .getAlarmsList()
+                            .stream()
                             .map(alarm -> alarm.getAlarm().name() + " ")
                             .collect(Collectors.joining());
             return names.isEmpty() ? "" : "Active Alarm(s): " + names;
@@ -369,7 +372,8 @@ final class V3MemberCommands {
                         V3Method.MOVE_LEADER,
                         MoveLeaderRequest.newBuilder().setTargetID(id));
                 session.output()
-                        .doneWithoutFields(response, "Leadership transferred from " + shown(leader) + " to " + shown(id));
+                        .doneWithoutFields(
+                                response, "Leadership transferred from " + shown(leader) + " to " + shown(id));
                 return;
             }
         }

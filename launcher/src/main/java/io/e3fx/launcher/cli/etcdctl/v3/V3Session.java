@@ -1,21 +1,21 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.Message;
-import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.tls.TlsFiles;
-import io.e3fx.client.v3.rpc.V3Calls;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.client.v3.rpc.V3Stream;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -21,7 +21,8 @@ class ClusterCommandsTest {
 
     @BeforeEach
     void start() throws IOException {
-        unhealthy = new FakeMember((_, out) -> FakeMember.write(out, 503, "application/json", "", "{\"health\":\"false\"}"));
+        unhealthy = new FakeMember(
+                (_, out) -> FakeMember.write(out, 503, "application/json", "", "{\"health\":\"false\"}"));
         member = new FakeMember((request, out) -> {
             String body = switch (request.line().split(" ")[1]) {
                 case "/v2/members" -> members();

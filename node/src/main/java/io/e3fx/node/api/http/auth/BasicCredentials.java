@@ -1,9 +1,9 @@
 package io.e3fx.node.api.http.auth;
 
-import io.e3fx.node.api.http.GoText;
-import io.e3fx.node.api.http.ServerExchange;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.e3fx.node.api.http.GoText;
+import io.e3fx.node.api.http.ServerExchange;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;

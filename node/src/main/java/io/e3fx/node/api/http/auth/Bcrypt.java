@@ -46,12 +46,7 @@ public final class Bcrypt {
      */
     public Bcrypt(int maxThreads, int maxQueued, ThreadFactory factory) {
         threads = new ThreadPoolExecutor(
-                maxThreads,
-                maxThreads,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(maxQueued),
-                factory);
+                maxThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(maxQueued), factory);
         threads.allowCoreThreadTimeOut(true);
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http.gateway;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.RequestBody;
@@ -10,7 +11,6 @@ import io.e3fx.node.api.http.grpc.GrpcText;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.rpc.ServerCall;
-import com.google.protobuf.Message;
 import io.e3fx.node.stats.HttpMetrics;
 import java.time.Duration;
 import java.util.Optional;

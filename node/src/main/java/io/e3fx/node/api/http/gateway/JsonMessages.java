@@ -1,10 +1,10 @@
 package io.e3fx.node.api.http.gateway;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.GoSyntax;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.rpc.CallWire;
-import com.google.protobuf.Message;
 import java.util.Arrays;
 
 /** Reads a sequence of JSON messages as etcd's gateway does. Not thread-safe; its call uses it serially. */

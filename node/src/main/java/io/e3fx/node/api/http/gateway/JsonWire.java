@@ -1,5 +1,7 @@
 package io.e3fx.node.api.http.gateway;
 
+import com.google.protobuf.Message;
+import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.ServerExchange;
@@ -8,8 +10,6 @@ import io.e3fx.node.api.http.connection.ClientConnection;
 import io.e3fx.node.api.http.rpc.CallWire;
 import io.e3fx.node.api.http.rpc.LazyBytes;
 import io.e3fx.node.api.http.rpc.Rpc;
-import com.google.protobuf.Message;
-import io.e3fx.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

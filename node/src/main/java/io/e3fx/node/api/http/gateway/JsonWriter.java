@@ -1,12 +1,12 @@
 package io.e3fx.node.api.http.gateway;
 
-import io.e3fx.node.api.http.rpc.LazyBytes;
-import io.e3fx.node.api.http.rpc.LazyMessage;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import io.e3fx.messages.MessageJson;
+import io.e3fx.node.api.http.rpc.LazyBytes;
+import io.e3fx.node.api.http.rpc.LazyMessage;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Base64;

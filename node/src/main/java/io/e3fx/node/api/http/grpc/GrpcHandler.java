@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http.grpc;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.RpcLimits;
@@ -8,7 +9,6 @@ import io.e3fx.node.api.http.UnreadBody;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.rpc.Rpcs;
 import io.e3fx.node.api.http.rpc.ServerCall;
-import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

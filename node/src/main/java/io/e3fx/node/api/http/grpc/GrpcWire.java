@@ -1,5 +1,7 @@
 package io.e3fx.node.api.http.grpc;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.connection.ClientCertificate;
@@ -7,8 +9,6 @@ import io.e3fx.node.api.http.connection.ClientEndPoint;
 import io.e3fx.node.api.http.connection.HeldWrites;
 import io.e3fx.node.api.http.rpc.CallWire;
 import io.e3fx.node.api.http.rpc.LazyBytes;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpField;

@@ -1,13 +1,13 @@
 package io.e3fx.node.api.http.grpc;
 
-import io.e3fx.node.api.http.rpc.LazyBytes;
-import io.e3fx.node.api.http.rpc.LazyMessage;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import io.e3fx.node.api.http.rpc.LazyBytes;
+import io.e3fx.node.api.http.rpc.LazyMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http.rpc;
 
 import io.e3fx.node.api.http.CallStatus;
+
 /**
  * A bidirectional stream. Requests are delivered one at a time, each followed by a call to {@link #next()}, so that
  * neither direction can starve the other.

@@ -1,8 +1,8 @@
 package io.e3fx.node.api.http.rpc;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
-import com.google.protobuf.Message;
 import io.e3fx.node.stats.CallMetrics;
 
 /** Records metrics for a call: its start, its end and the size of its messages. */

@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http.rpc;
 
 import io.e3fx.node.api.http.CallStatus;
+
 /**
  * Completes a unary call, immediately or later. May be used on any thread, including the apply thread. Only the first
  * completion has an effect.

@@ -1,6 +1,7 @@
 package io.e3fx.node.api.http.rpc;
 
 import io.e3fx.node.api.http.CallStatus;
+
 /**
  * The responses of a streaming call. The server pulls more responses only after the previous ones have been written, so
  * a slow client uses little memory. Methods are called serially, possibly on different threads, and must not block.

@@ -1,12 +1,12 @@
 package io.e3fx.node.api.http.rpc;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.LongAnswer;
 import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.connection.DisconnectNotice;
-import com.google.protobuf.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +77,8 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
      *
      * @param onComplete completed when the response has been sent or has failed
      */
-    public ServerCall(Request request, Callback onComplete, CallWire<Q, R> wire, Rpc.Opener<Q, R> opener, Resources resources) {
+    public ServerCall(
+            Request request, Callback onComplete, CallWire<Q, R> wire, Rpc.Opener<Q, R> opener, Resources resources) {
         this.request = request;
         this.onComplete = onComplete;
         this.wire = wire;

@@ -1,8 +1,8 @@
 package io.e3fx.node.api.http.server;
 
-import io.e3fx.node.api.http.ContentType;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.e3fx.node.api.http.ContentType;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Request;

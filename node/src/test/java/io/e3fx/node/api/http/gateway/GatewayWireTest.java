@@ -1,12 +1,12 @@
 package io.e3fx.node.api.http.gateway;
 
-import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.server.EchoServer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.RawClient;
 import io.e3fx.node.RawClient.Response;
+import io.e3fx.node.api.http.ApiLimits;
+import io.e3fx.node.api.http.server.EchoServer;
 import io.e3fx.node.tls.ServerTls;
 import io.e3fx.node.tls.TestTls;
 import java.net.InetAddress;

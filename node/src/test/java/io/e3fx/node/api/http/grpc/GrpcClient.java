@@ -1,12 +1,12 @@
 package io.e3fx.node.api.http.grpc;
 
-import io.e3fx.node.api.http.server.EchoServer;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.node.api.http.server.EchoServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,13 +1,13 @@
 package io.e3fx.node.api.http.grpc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.node.api.http.BodyMemory;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.RpcLimits;
 import io.e3fx.node.api.http.StatusCode;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.e3fx.node.api.http.rpc.CallWire.Inbound;
 import io.e3fx.node.api.http.grpc.GrpcFrames.Compression;
+import io.e3fx.node.api.http.rpc.CallWire.Inbound;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.eclipse.jetty.io.Content;

@@ -1,10 +1,5 @@
 package io.e3fx.node.api.http.grpc;
 
-import io.e3fx.node.api.http.ApiLimits;
-import io.e3fx.node.api.http.EchoService;
-import io.e3fx.node.api.http.RpcLimits;
-import io.e3fx.node.api.http.rpc.Responder;
-import io.e3fx.node.api.http.server.EchoServer;
 import static io.e3fx.node.api.http.EchoService.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +11,11 @@ import io.e3fx.messages.RangeResponse;
 import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.node.api.http.ApiLimits;
+import io.e3fx.node.api.http.EchoService;
+import io.e3fx.node.api.http.RpcLimits;
+import io.e3fx.node.api.http.rpc.Responder;
+import io.e3fx.node.api.http.server.EchoServer;
 import io.e3fx.node.tls.ServerTls;
 import io.e3fx.node.tls.TestTls;
 import java.io.BufferedInputStream;

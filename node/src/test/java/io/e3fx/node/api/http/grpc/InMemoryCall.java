@@ -1,5 +1,7 @@
 package io.e3fx.node.api.http.grpc;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.RpcLimits;
 import io.e3fx.node.api.http.rpc.BidiStream;
@@ -9,8 +11,6 @@ import io.e3fx.node.api.http.rpc.LazyMessage;
 import io.e3fx.node.api.http.rpc.ResponseStream;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.rpc.ServerCall;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.e3fx.node.api.http.rpc;
 
-import io.e3fx.node.api.http.gateway.JsonWriter;
-import io.e3fx.node.api.http.grpc.GrpcWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -13,6 +11,8 @@ import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.messages.TxnResponse;
 import io.e3fx.messages.WatchResponse;
+import io.e3fx.node.api.http.gateway.JsonWriter;
+import io.e3fx.node.api.http.grpc.GrpcWriter;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Collections;

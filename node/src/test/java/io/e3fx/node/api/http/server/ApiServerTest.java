@@ -30,7 +30,8 @@ final class ApiServerTest {
             assertThat(list.header("X-Etcd-Cluster-Id")).isEqualTo("cdf818194e3a8c32");
             assertThat(list.header("X-Etcd-Index")).isEqualTo("absent");
             assertThat(client.send("GET", "/v2/members/").response().body()).isEqualTo(list.body());
-            assertThat(client.send("GET", "/v2/members/leader").response().body()).isEqualTo(MEMBER + "\n");
+            assertThat(client.send("GET", "/v2/members/leader").response().body())
+                    .isEqualTo(MEMBER + "\n");
             assertThat(client.send("GET", "/v2/machines").response().body()).isEqualTo("http://127.0.0.1:0");
 
             node.consensus().loseLeader();

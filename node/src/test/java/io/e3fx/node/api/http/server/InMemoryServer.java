@@ -1,5 +1,6 @@
 package io.e3fx.node.api.http.server;
 
+import com.google.protobuf.Message;
 import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.CallStatus;
@@ -11,7 +12,6 @@ import io.e3fx.node.api.http.grpc.GrpcFrames;
 import io.e3fx.node.api.http.grpc.InMemoryCall;
 import io.e3fx.node.api.http.rpc.Rpc;
 import io.e3fx.node.api.http.rpc.Rpcs;
-import com.google.protobuf.Message;
 import io.e3fx.node.stats.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;

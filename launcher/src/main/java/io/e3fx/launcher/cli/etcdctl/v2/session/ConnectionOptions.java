@@ -1,13 +1,13 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
-import io.e3fx.launcher.cli.etcdctl.GoTypes;
-import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +121,8 @@ public final class ConnectionOptions {
             throw new IllegalArgumentException(
                     "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]");
         }
-        return Endpoint.parseList(configuredEndpoints().orElse(DEFAULT_ENDPOINTS), tlsFiles().isConfigured());
+        return Endpoint.parseList(
+                configuredEndpoints().orElse(DEFAULT_ENDPOINTS), tlsFiles().isConfigured());
     }
 
     /** Returns a hint if no endpoints were specified and the default ones are unreachable. */

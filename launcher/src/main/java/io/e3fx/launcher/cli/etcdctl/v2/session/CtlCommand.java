@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
-import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.client.ClientOptions;
-import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

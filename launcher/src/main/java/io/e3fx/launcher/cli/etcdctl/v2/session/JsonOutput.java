@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
-import io.e3fx.json.JsonStyle;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.json.JsonStyle;
 import io.e3fx.text.GoFormat;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
-import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Reply;
+import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.Reply;
+import io.e3fx.launcher.cli.terminal.Console;
 import java.io.BufferedOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -53,7 +53,10 @@ public final class SearchTool implements SearchView.Actions, Tool {
         PageContext context = page.context();
         KeyspaceSession session = page.cluster().session();
         SearchViewModel model = new SearchViewModel(
-                session.keys(), page.cluster().keys().top(), session.access().separator(), context.background());
+                page.cluster().access(),
+                page.cluster().keys().top(),
+                session.access().separator(),
+                context.background());
         view = new SearchView(model, context.texts(), context.failureMessages(), this, context.clock());
         page.cluster().onWatchUpdates(view::accept);
     }

@@ -84,7 +84,6 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
         return text.compareTo(other.text);
     }
 
-
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof MemberUrl url && url.text.equals(text);

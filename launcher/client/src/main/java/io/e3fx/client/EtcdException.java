@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A failed request, from the transport to the view-model. Failures with the same reason and details are equal, so that a poll
  * that keeps failing does not count as a change.
  */
+@SuppressWarnings("ThrowableEqualsHashCode")
 public abstract sealed class EtcdException extends Exception
         permits RejectedException,
                 UnavailableException,

@@ -18,7 +18,7 @@ public record SpaceQuota(TreePSet<Alarm> alarms, TreePMap<Long, Long> quotas) {
         return new SpaceQuota(alarms.plus(alarm), quotas);
     }
 
-    /** The alarms of a kind; of all members when {@code member} is 0. */
+    /** Returns the member's active alarms of this kind. Member 0 means all members. */
     List<Alarm> armed(long member, Alarm.Kind kind) {
         return alarms.stream()
                 .filter(alarm -> alarm.kind() == kind)

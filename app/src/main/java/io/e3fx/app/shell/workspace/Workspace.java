@@ -271,8 +271,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Prompts for a password, or replaces this page, if needed. Do not call it from a status listener, which it may
-     * remove.
+     * Recovers the connection by asking for a password or replacing this page. May remove status listeners, so do
+     * not call it from one.
      */
     public void recover() {
         recovery.check(cluster.statusProperty().get());

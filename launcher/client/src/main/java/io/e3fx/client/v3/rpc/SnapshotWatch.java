@@ -30,7 +30,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
     private @Nullable Row pending;
     private volatile boolean isClosed;
 
-    /** The watchers differ only in their ranges. */
+    /** All requests must have the same start revision and options; those of the first are used. */
     SnapshotWatch(SnapshotIndex index, List<WatchCreateRequest> watchers) {
         this.index = index;
         this.info = index.file().info();

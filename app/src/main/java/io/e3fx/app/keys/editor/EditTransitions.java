@@ -223,7 +223,7 @@ final class EditTransitions {
                 .isPresent();
         boolean mayBeStale = saving.theirs() instanceof Theirs.Changed(KeyNode seen)
                 && seen.modRevision() > current.map(KeyNode::modRevision).orElse(0L);
-        if (isIncomplete || mayBeStale) {
+        if (isIncomplete || mayBeStale || saving.theirs() instanceof Theirs.Removed) {
             return comparing;
         }
         Key key = saving.base().key();
@@ -276,7 +276,9 @@ final class EditTransitions {
                         editing.draft(),
                         new Theirs.Removed(removed.modRevision(), removed.how()),
                         editing.note());
-            case Nothing _, Loading _, Gone _, Unreadable _, Saving _, Comparing _, Resolving _ -> state;
+            case Saving saving ->
+                new Saving(saving.base(), saving.draft(), new Theirs.Removed(removed.modRevision(), removed.how()));
+            case Nothing _, Loading _, Gone _, Unreadable _, Comparing _, Resolving _ -> state;
         };
     }
 

@@ -112,6 +112,14 @@ class EditStateTest {
     }
 
     @Test
+    void rereadsAfterConflictIfKeyWasDeletedDuringSave() {
+        EditState deleted = saving.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED));
+
+        assertThat(deleted.next(conflict(key("/k", "mine", 8))))
+                .isEqualTo(new EditState.Comparing(BASE, Bytes.of("mine")));
+    }
+
+    @Test
     void keepMineRebasesOnServerRevision() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.KeepMine())).isEqualTo(new Editing(NEWER, Bytes.of("mine"), SAME, NONE));

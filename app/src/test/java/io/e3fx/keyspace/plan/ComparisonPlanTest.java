@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.connection.Trait;
@@ -8,7 +9,9 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Subtree;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -147,6 +150,16 @@ class ComparisonPlanTest {
                 .compareDirectory(
                         there, Transfer.Kind.IMPORT, new Transfer.Route(Key.ROOT, Key.of("/copy")), Scope.BOTH);
         assertThat(kinds(result)).isEqualTo(Map.of("/copy/a/b", Kind.CHANGED, "/copy/c", Kind.ONLY_IN_TARGET));
+    }
+
+    @Test
+    void countsPreviewDirectoriesTowardsTheLimit() {
+        here.put("/a/b/c/d/e", "1");
+        Planner planner = new Planner(here, new OperationLimits(new Subtree.Bounds(4, 100), 1, 1, 1), kit.clock());
+        Transfer.Route route = new Transfer.Route(Key.of("/a"), Key.of("/copy"));
+
+        assertThatThrownBy(() -> planner.compareDirectory(here, Transfer.Kind.COPY, route, Scope.BOTH))
+                .isInstanceOf(TooLargeException.class);
     }
 
     @Test

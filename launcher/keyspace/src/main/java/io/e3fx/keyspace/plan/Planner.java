@@ -222,6 +222,8 @@ public final class Planner {
 
     private static Subtree read(KeyAccess source, Key top, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        return Subtree.read(source, top, bounds, progress).withDirectories(top);
+        Subtree tree = Subtree.read(source, top, bounds, progress).withDirectories(top);
+        bounds.check(tree.nodes().size(), tree.valueBytes());
+        return tree;
     }
 }

@@ -105,7 +105,7 @@ class ExperimentsIT {
     }
 
     @Test
-    void everyExperimentRunsAndHealsAndChangesNoKey() throws Exception {
+    void everyExperimentHealsItsFaultsAndLeavesKeysUnchanged() throws Exception {
         try (V3Client client = new V3Client(cluster.endpoints(), ClientOptions.defaults())) {
             client.calls()
                     .call(
@@ -153,7 +153,7 @@ class ExperimentsIT {
     }
 
     @Test
-    void cancellingOnAnotherPageHeals() throws Exception {
+    void cancellingFromAnotherPageHealsFaults() throws Exception {
         hold(Experiment.KILL_LEADER);
         assertThat(cluster.quorum().running()).isEqualTo(2);
 
@@ -165,7 +165,7 @@ class ExperimentsIT {
     }
 
     @Test
-    void closingTheTabHeals() throws Exception {
+    void closingTabHealsFaults() throws Exception {
         hold(Experiment.PARTITION_LEADER);
 
         driver.press(KeyCode.SHORTCUT, KeyCode.W);

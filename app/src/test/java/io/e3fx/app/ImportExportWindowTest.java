@@ -53,7 +53,7 @@ class ImportExportWindowTest extends KitWindow {
     }
 
     @Test
-    void exportImportedIntoAnotherKeyspaceComparesEqual() throws Exception {
+    void exportRoundTripsIntoAnotherKeyspace() throws Exception {
         put("/app/formula", "=1+1");
         put("/app/in/text", "two\nlines");
         openPage(ApiVersion.V3);

@@ -31,7 +31,7 @@ class RailTest extends KitWindow {
     }
 
     @Test
-    void theTreeKeepsFourteenRowsAboveTheDrawer() {
+    void treeShowsFourteenRowsAboveDrawer() {
         driver.expect("the keys", () -> driver.isInTree("/k29"));
         driver.click("#tool-changes");
         driver.expect(
@@ -48,7 +48,7 @@ class RailTest extends KitWindow {
     }
 
     @Test
-    void shortcutsShowPagesAndTheStripStays() {
+    void shortcutsSwitchPagesAndKeepMemberStripVisible() {
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT2);
         expectPage("#section-overview");
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT3);

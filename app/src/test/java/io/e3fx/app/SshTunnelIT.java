@@ -130,7 +130,7 @@ class SshTunnelIT {
 
     @ParameterizedTest
     @CsvSource({"plain", "inner", "lax"})
-    void aChangedKeyIsRejectedWithoutAPrompt(String host) throws Exception {
+    void rejectsChangedHostKeyWithoutPrompt(String host) throws Exception {
         Files.writeString(home.resolve("known_hosts"), "outer " + sshd.publicKey("plain"));
 
         SshFailure failure = sshFailure(access(host, secure.url()));
@@ -160,19 +160,19 @@ class SshTunnelIT {
     }
 
     @Test
-    void aRejectedLoginIsReported() throws Exception {
+    void reportsRejectedLogin() throws Exception {
         assertThat(sshFailure(access("stranger", secure.url())).kind()).isEqualTo(SshFailure.Kind.DENIED);
     }
 
     @Test
-    void aWrongCertificateNameFailsTheCheck() throws Exception {
+    void wrongCertificateNameFailsCheck() throws Exception {
         assertThat(check(access("plain", "https://localhost:" + secure.port())).failure())
                 .contains(new ConnectionFinding.HostnameMismatch("localhost", List.of("127.0.0.1")));
     }
 
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
-    void bothTransportsVerifyTheNameOfTheMember(ApiVersion api) throws Exception {
+    void bothTransportsVerifyMemberHostname(ApiVersion api) throws Exception {
         SshTunnel tunnel = tunnels.to(new SshHost("plain"));
         try (var _ = tunnel.hold();
                 ClusterClient client = client(api, "https://localhost:" + secure.port(), tunnel)) {
@@ -220,7 +220,7 @@ class SshTunnelIT {
     }
 
     @Test
-    void aSessionProbesThroughTheTunnelReconnectsAndStopsSsh() throws Exception {
+    void sessionUsesTunnelReconnectsAndStopsSsh() throws Exception {
         ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
         try (Session session = new Session(access, _ -> {}, polls::add, _ -> {})) {

@@ -27,7 +27,7 @@ class StorageWindowTest extends KitWindow {
     }
 
     @Test
-    void scanLeadsFromPrefixesToAKey() {
+    void drillsDownFromScannedPrefixToKey() {
         connect();
 
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT5);

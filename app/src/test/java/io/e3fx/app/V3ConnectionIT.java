@@ -91,7 +91,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aDefragmentationOutlastsTheIdleTimeout() throws Exception {
+    void defragmentationOutlastsIdleTimeout() throws Exception {
         start("--grpc-keepalive-min-time=1ms");
         CuttableProxy proxy = closeLater(new CuttableProxy());
         proxy.connect(member.port());
@@ -153,7 +153,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aResumedWatchIsLiveOnlyAfterTheMissedChanges() throws Exception {
+    void resumedWatchBecomesLiveOnlyAfterCatchingUp() throws Exception {
         CuttableProxy proxy = watchThroughProxy();
         proxy.cut();
         next(WatchUpdate.Stale.class);
@@ -171,7 +171,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aResumedWatchWithNothingToDeliverBecomesLive() throws Exception {
+    void resumedWatchWithoutMissedEventsBecomesLive() throws Exception {
         CuttableProxy proxy = watchThroughProxy();
         proxy.cut();
         next(WatchUpdate.Stale.class);
@@ -199,7 +199,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void namesAnEmptyIssuerAsTheCause() throws Exception {
+    void reportsEmptyCertificateIssuer() throws Exception {
         Certificates files = Certificates.in(folder.resolve("pki"));
         files.removeServerNames();
         member = closeLater(OneMember.ofEtcdWithoutV2(folder, files));
@@ -227,7 +227,7 @@ class V3ConnectionIT {
     }
 
     @Test
-    void aCertificateUserSeesWhatItsRoleGrants() throws Exception {
+    void certificateUserSeesOnlyPermittedKeys() throws Exception {
         Certificates files = Certificates.in(folder.resolve("pki"));
         member = closeLater(OneMember.ofEtcdWithoutV2(folder, files)).awaitServing();
         etcdctlFlags.addAll(List.of(

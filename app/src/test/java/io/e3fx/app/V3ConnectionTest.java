@@ -60,7 +60,7 @@ class V3ConnectionTest {
     private Session opened;
 
     @Test
-    void aLearnerAmongTheEndpointsIsSkipped() throws Exception {
+    void skipsLearnerEndpoint() throws Exception {
         Endpoint voter = cluster.endpoints().getFirst();
         ConnectionSettings access = ConnectionSettings.of(
                         List.of(cluster.addLearner().endpoint(), voter))
@@ -142,7 +142,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void aRefreshExtendsTheWatchAfterANewLoginHasReadThePermissions() throws Exception {
+    void watchesNewlyGrantedKeysAfterReloginAndRefresh() throws Exception {
         Session session = openAs(PASSWORD);
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
@@ -176,14 +176,14 @@ class V3ConnectionTest {
     }
 
     @Test
-    void aUserWithoutAPermissionForKubernetesKeysMayWrite() throws Exception {
+    void allowsWritesByUserWithoutAccessToKubernetesKeys() throws Exception {
         assertThatNoException()
                 .isThrownBy(() -> new KubernetesGuard(openAs(PASSWORD).sampler(), () -> {})
                         .check(List.of(Key.of("/b/k")), List.of()));
     }
 
     @Test
-    void aRejectedPasswordIsNotSentAgain() throws Exception {
+    void doesNotResendRejectedPassword() throws Exception {
         Session session = openAs("wrong");
 
         assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();

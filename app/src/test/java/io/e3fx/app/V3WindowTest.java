@@ -360,7 +360,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void guardsKubernetesKeysThatAppearLaterButNotMaintenance() throws Exception {
+    void guardsNewKubernetesKeysButAllowsMaintenance() throws Exception {
         put("/registry/services/web", "not Kubernetes");
         connect();
         KeyAccess keys = driver.workspace().cluster().access();

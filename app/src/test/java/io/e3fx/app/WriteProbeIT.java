@@ -41,14 +41,14 @@ class WriteProbeIT {
     Path folder;
 
     @Test
-    void onOurMember() throws Exception {
+    void probeCommitsOnE3fx() throws Exception {
         try (OneMember member = OneMember.ofOurs(folder)) {
             check(member.awaitServing());
         }
     }
 
     @Test
-    void onRealEtcd() throws Exception {
+    void probeCommitsOnRealEtcd() throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed");
         try (OneMember member = OneMember.ofEtcd(folder)) {
             check(member.awaitServing());

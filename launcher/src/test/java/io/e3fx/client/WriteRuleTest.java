@@ -55,7 +55,7 @@ class WriteRuleTest {
     }
 
     @Test
-    void noWriteOfEitherApiIsSentOverAReadOnlyConnection() {
+    void readOnlyConnectionBlocksV2AndV3Writes() {
         Write write = Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         try (ClusterClient v2 = new V2Client(endpoints, READ_ONLY);
                 V3Client v3 = new V3Client(endpoints, READ_ONLY)) {

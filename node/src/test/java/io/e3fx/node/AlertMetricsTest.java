@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class AlertMetricsTest {
     @Test
-    void metricsExistAndCountWhatWasApplied(@TempDir Path folder) throws Exception {
+    void exportsAlertMetricsAndCountsAppliedRequests(@TempDir Path folder) throws Exception {
         try (StartedNode node = StartedNode.alone(folder, "--quota-backend-bytes=1000000")) {
             node.post("/v3/kv/put", "{\"key\":\"YQ==\"}");
             node.post("/v3/kv/put", "{\"key\":\"YQ==\",\"lease\":1}"); // rejected

@@ -65,7 +65,7 @@ class AutoCompactionTest {
     }
 
     @Test
-    void aStoreThatIsFullOfLiveKeysKeepsItsHistory() {
+    void keepsHistoryIfLiveKeysFillStore() {
         V3Store store = V3Store.EMPTY;
         for (int i = 0; i < 98; i++) {
             store = put(store, "key" + i);

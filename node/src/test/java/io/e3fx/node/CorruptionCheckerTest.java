@@ -57,7 +57,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void peersThatAreAheadBehindDownOrCompactedDifferentlyRaiseNoAlarm() {
+    void raisesNoAlarmIfPeerHashesAreNotComparable() {
         for (State peer : List.of(state("1", "2"), state("1", "2", "3"), state("x"), compacted(state("1", "2")))) {
             setPeer(B, peer);
             checker.checkCurrentRevision();
@@ -107,7 +107,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void mismatchPreventsTheStart() throws Exception {
+    void hashMismatchPreventsStartup() throws Exception {
         setPeer(B, state("1", "x"));
         checkAtStart(Duration.ofDays(1));
 

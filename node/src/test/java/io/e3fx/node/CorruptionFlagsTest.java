@@ -36,7 +36,7 @@ class CorruptionFlagsTest {
     private Path folder;
 
     @Test
-    void leaderRaisesCorruptAndARestartedMemberStops() throws Exception {
+    void leaderRaisesCorruptAlarmAndDivergedMemberFailsToRestart() throws Exception {
         try (StartedNode one = StartedNode.member(folder, peers, 0, snapshot("a"), INITIAL_CHECK, PERIODIC_CHECK)) {
             try (StartedNode two = StartedNode.member(folder, peers, 1, snapshot("b"), INITIAL_CHECK, PERIODIC_CHECK)) {
                 two.awaitReady();

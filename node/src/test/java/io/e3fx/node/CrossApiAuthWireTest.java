@@ -59,7 +59,7 @@ class CrossApiAuthWireTest {
         "v2 v3, root:v3, 401",
         "v2 v3, root:v2, 201"
     })
-    void addMemberThroughV2(String enabled, String user, int status) throws IOException {
+    void checksCredentialsWhenAddingMemberThroughV2(String enabled, String user, int status) throws IOException {
         enable(enabled);
 
         assertThat(send("POST", "/v2/members", MEMBER, basic(user)).status()).isEqualTo(status);
@@ -79,7 +79,7 @@ class CrossApiAuthWireTest {
         "v2 v3, root:v2, 400",
         "v2 v3, root:v3, 200"
     })
-    void addMemberThroughV3(String enabled, String user, int status) throws IOException {
+    void checksCredentialsWhenAddingMemberThroughV3(String enabled, String user, int status) throws IOException {
         enable(enabled);
 
         assertThat(send("POST", "/v3/cluster/member/add", MEMBER, login(user)).status())
@@ -129,7 +129,7 @@ class CrossApiAuthWireTest {
     /** Clients continue without a token after this error, and the v3 keys are open to them. */
     @ParameterizedTest
     @CsvSource({"root:v3", "ann:v2", "unknown:v2"})
-    void v3AuthIsNotEnabledForAnyoneButTheV2Root(String user) throws IOException {
+    void onlyV2RootCanEnableV3Auth(String user) throws IOException {
         enable("v2");
 
         assertThat(authenticate(user).body()).contains("authentication is not enabled");

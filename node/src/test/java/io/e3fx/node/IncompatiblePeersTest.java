@@ -27,7 +27,7 @@ final class IncompatiblePeersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"new", "existing"})
-    void aMemberThatCannotFormAQuorumFailsWithTheReason(String state) throws Exception {
+    void reportsReasonIfIncompatiblePeersPreventQuorum(String state) throws Exception {
         try (ServerSocket one = otherRelease();
                 ServerSocket two = otherRelease()) {
             assertThatThrownBy(() -> start(state, url(one), url(two)).close())
@@ -37,7 +37,7 @@ final class IncompatiblePeersTest {
     }
 
     @Test
-    void anIncompatibleMinorityDoesNotPreventTheStart() throws Exception {
+    void startsDespiteIncompatibleMinority() throws Exception {
         try (ServerSocket one = otherRelease();
                 StartedNode node = start("new", url(one), StartedNode.freeUrl())) {
             assertThat(node.get("/version").statusCode()).isEqualTo(200);

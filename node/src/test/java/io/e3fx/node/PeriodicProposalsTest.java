@@ -144,7 +144,7 @@ class PeriodicProposalsTest {
     }
 
     @Test
-    void anExceptionDoesNotStopTheTicker() throws Exception {
+    void exceptionDoesNotStopTicker() throws Exception {
         cluster.faults.set(3);
         proposals.start();
         assertThat(List.of(cluster.take(), cluster.take())).containsExactlyInAnyOrder(PUBLICATION, SETTLE);

@@ -86,7 +86,7 @@ class AwkwardClustersTest {
 
     /** Finds classes, not lambdas. */
     @Test
-    void everyJobHasARow() throws Exception {
+    void featureTableCoversEveryJob() throws Exception {
         List<String> jobs = new ArrayList<>();
         for (Class<?> inModule : List.of(Job.class, TasksViewModel.class)) {
             Path location = Path.of(

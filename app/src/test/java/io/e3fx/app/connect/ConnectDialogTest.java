@@ -102,7 +102,7 @@ class ConnectDialogTest {
     }
 
     @Test
-    void aConnectionThroughSshHasAnSshStep(FxRobot robot) throws Exception {
+    void showsSshStepForTunnelledConnection(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.showAndCheck(Connection.of(SshConnectionTest.form("bastion"))));
         // ssh is a real process.
         WaitForAsyncUtils.waitFor(
@@ -132,7 +132,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
-    void theDialogGrowsWithItsFields(FxRobot robot) throws Exception {
+    void dialogGrowsWithItsFields(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.show(""));
         robot.clickOn("#connect-more");
         expect(() -> isFullyVisible(robot, "#connect-mapping") && isFullyVisible(robot, "#dialog-action"));

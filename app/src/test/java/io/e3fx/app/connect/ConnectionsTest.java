@@ -76,7 +76,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void aMisspelledFieldIsRejected() {
+    void rejectsMisspelledField() {
         assertRejected("{\"connections\":[{},{\"readonly\":true}]}", Fault.UNKNOWN_FIELDS, "#2", "readonly");
     }
 
@@ -117,7 +117,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void theV2AndV3TabsOfOneClusterAndUserAreMerged() throws Exception {
+    void mergesV2AndV3TabsOfSameClusterAndUser() throws Exception {
         List<Connection> stored = ConnectionsJson.parse("""
                 {"connections":[
                   {"name":"Orders","kind":"production","colour":"red","api":"v2","addresses":"http://a:1"},

@@ -27,7 +27,7 @@ class SshConnectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bastion", "me@10.0.0.1:2222", "me@corp.example@my_host", "[::1]:22"})
-    void aHostIsStoredWithTheConnection(String host) throws Exception {
+    void storesSshHostWithConnection(String host) throws Exception {
         Connection connection = Connection.of(form("")).with(form(host).access(tunnels));
 
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(List.of(connection)))
@@ -71,7 +71,7 @@ class SshConnectionTest {
     }
 
     @Test
-    void aMissingSshIsExplained() throws Exception {
+    void reportsMissingSshExecutable() throws Exception {
         Texts texts = Texts.load();
         ConnectionCheck check = new ConnectionCheck(form("bastion").access(tunnels), InstantSource.system(), _ -> {});
 

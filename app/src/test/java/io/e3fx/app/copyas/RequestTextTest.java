@@ -256,7 +256,7 @@ class RequestTextTest {
                 "\\",
                 ""
             })
-    void noValueEscapesItsQuotes(String value) throws Exception {
+    void quotesArbitraryValuesSafely(String value) throws Exception {
         RawRequest request = set("/k", value);
         assertThat(words(TEXT.etcdctl(request).orElseThrow().substring("ETCDCTL_API=2 ".length())))
                 .endsWith("/k", value);

@@ -16,7 +16,7 @@ class ConnectionStatusTest {
     private static final Endpoint MEMBER = Endpoint.parse("http://a:1");
 
     @Test
-    void aPageIsLiveOnlyIfTheWatchHasCaughtUpAndTheTreeIsCurrent() {
+    void reportsLiveOnlyWhenWatchAndTreeAreCurrent() {
         ConnectionStatus lost = ConnectionStatus.CONNECTING.after(
                 new WatchUpdate.Stale(new ClientException(Reason.UNREACHABLE, ""), Instant.EPOCH));
         ConnectionStatus resumed = lost.after(new WatchUpdate.CatchingUp(MEMBER));

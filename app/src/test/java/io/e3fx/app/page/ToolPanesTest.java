@@ -94,7 +94,7 @@ class ToolPanesTest {
     }
 
     @Test
-    void aBannerDoesNotMoveTheTabsOfTheClusterPage(FxRobot robot) {
+    void bannerDoesNotMoveTabsOfClusterPage(FxRobot robot) {
         robot.interact(() -> {
             panes.addClusterSection("section", "Section", new StackPane());
             panes.addBanner(note);

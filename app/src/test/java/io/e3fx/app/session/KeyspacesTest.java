@@ -55,7 +55,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void aDisabledV2ApiIsNotProbedAgain() throws Exception {
+    void disabledV2ApiIsNotProbedAgain() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         KeyspaceSession session = open(keyspaces(), access);
         advancePolls(POLL_V3);
@@ -85,7 +85,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void updatesOfWatchedKeysCauseNoCount() throws Exception {
+    void updatingWatchedKeysDoesNotTriggerRecount() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
         put(writer, "/a");
@@ -103,7 +103,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void aCountIsRepeatedOnlyAfterAChangeAndAPause() throws Exception {
+    void recountsKeysOnlyAfterChangeAndDelay() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);
         RequestLog eachTakesASecond = new RequestLog(LoggedRequest.Origin.POLL, kit.clock(), request -> {
@@ -125,7 +125,7 @@ class KeyspacesTest {
     }
 
     @Test
-    void aV2CountStopsAtItsLimits() throws Exception {
+    void v2CountStopsAtItsLimits() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT).with(ApiVersion.V2);
         ClusterClient client = client(access);
         for (int i = 0; i < 50; i++) {

@@ -61,7 +61,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void firstWriteFindsValuesUnderAnyPrefixAfterLargeDirectories() {
+    void firstWriteDetectsKubernetesObjectsBeyondLargeDirectories() {
         put(IntStream.range(0, 1000).mapToObj(i -> "/a/" + i % 25 + "/" + i), Bytes.of("plain"));
         put(Stream.of("/tenant/secrets/s"), OBJECT);
 
@@ -70,7 +70,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void sampleIsBoundedAndAWriteLooksAtItsSiblings() throws Exception {
+    void limitsSampleSizeAndChecksSiblingsOnWrite() throws Exception {
         put(IntStream.range(0, 2000).mapToObj(i -> "/d" + i % 50 + "/" + i), Bytes.of("plain"));
         put(Stream.of("/z/secrets/s"), OBJECT);
         requestCount.set(0);
@@ -82,7 +82,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void deletingAnUnopenedDirectoryFindsValuesThatAppearedLater() throws Exception {
+    void deletingUnopenedDirectoryDetectsNewKubernetesObjects() throws Exception {
         assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Applied.class);
         put(IntStream.range(0, 600).mapToObj(i -> "/d/" + i), Bytes.of("plain"));
         put(Stream.of("/d/z/secrets/s"), OBJECT);
@@ -112,7 +112,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void importIsNotStoppedByItsOwnObjects() throws Exception {
+    void importedObjectsDoNotTriggerGuardMidImport() throws Exception {
         KeyAccess task = keys.withRetries(() -> false);
         assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.read(Key.of("/k/a")).node()).isPresent();

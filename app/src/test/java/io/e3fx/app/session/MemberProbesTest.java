@@ -30,7 +30,7 @@ class MemberProbesTest {
             () -> now);
 
     @Test
-    void theQuotaIsReadFromPrometheusText() {
+    void readsQuotaFromPrometheusMetrics() {
         String name = "etcd_server_quota_backend_bytes";
 
         assertThat(Space.quotaIn("# TYPE " + name + " gauge\n" + name + " 2.147483648e+09\n"))

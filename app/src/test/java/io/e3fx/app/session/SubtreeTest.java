@@ -108,7 +108,7 @@ class SubtreeTest {
     }
 
     @Test
-    void hasOnlyKeysUnlessDirectoriesAreAdded() throws Exception {
+    void includesDirectoriesOnlyOnRequest() throws Exception {
         keys.put("/a", "1");
         keys.put("/a/b/c", "2");
         Key top = Key.of("/a");

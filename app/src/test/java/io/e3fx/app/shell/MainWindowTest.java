@@ -215,7 +215,7 @@ class MainWindowTest {
     }
 
     @Test
-    void aLocalClusterFollowsThePreferences(FxRobot robot) throws Exception {
+    void appliesPreferencesToLocalCluster(FxRobot robot) throws Exception {
         robot.interact(() -> {
             settingsStore.keepsClustersRunningProperty().set(true);
             settingsStore.rememberSeparator(':');

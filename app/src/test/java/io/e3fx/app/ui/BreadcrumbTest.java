@@ -39,7 +39,7 @@ class BreadcrumbTest {
     }
 
     @Test
-    void aLongPathFitsByShorteningItsLongestName(FxRobot robot) {
+    void shortensLongestSegmentToFitPath(FxRobot robot) {
         robot.interact(() -> {
             Breadcrumb bar = show("/app/" + "long".repeat(50) + "/url");
             assertThat(drawn(bar)).startsWith("/", "app").endsWith("url");

@@ -17,7 +17,7 @@ import org.testfx.api.FxRobot;
 class RequestDialogTest {
 
     @Test
-    void aDialogWithALongParagraphIsCentredOnItsOwner(FxRobot robot) {
+    void dialogWithLongParagraphIsCentredOnItsOwner(FxRobot robot) {
         robot.interact(() -> {
             Stage owner = new Stage();
             owner.setScene(new Scene(new Pane(), 900, 600));

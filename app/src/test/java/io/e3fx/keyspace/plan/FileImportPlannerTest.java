@@ -57,7 +57,7 @@ class FileImportPlannerTest {
     }
 
     @Test
-    void metadataInAFolderIsSkippedAndNamed() throws Exception {
+    void skipsAndReportsMetadataFiles() throws Exception {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
         Plan plan = plan("d");

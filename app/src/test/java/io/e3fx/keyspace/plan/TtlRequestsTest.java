@@ -23,7 +23,7 @@ class TtlRequestsTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
 
     @Test
-    void aLargeSelectionIsNotReadInFullBeforeADialogOpens() throws Exception {
+    void readsOnlyPartOfLargeSelectionBeforeOpeningDialog() throws Exception {
         List<String> paths = IntStream.range(0, 1000).mapToObj(i -> "/" + i).toList();
         keys.putMany(paths.size(), paths::get, "v");
         assertThat(probe(paths).isPossible()).as("an unread key may expire").isTrue();

@@ -141,7 +141,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void rawDirectoryDeleteIsOwnForAllKeysBelow() throws Exception {
+    void rawDirectoryDeleteCountsAsOwnChangeForDescendants() throws Exception {
         cluster.use(ApiVersion.V2);
         send(
                 RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
@@ -455,7 +455,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void undoOfAMoveKeepsTheTargetIfTheResponseToTheDeleteWasLost() {
+    void undoingMoveKeepsTargetAfterLostDeleteResponse() {
         cluster.use(ApiVersion.V2);
         cluster.put("/a", "1");
         KeyAccess move = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));

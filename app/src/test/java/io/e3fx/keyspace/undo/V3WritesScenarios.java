@@ -99,7 +99,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aLostResponseDoesNotRevokeTheNewLease() {
+    void lostResponseDoesNotRevokeNewLease() {
         AtomicBoolean wasLost = loseResponseWhen(() -> value("/a").equals("v"), () -> {});
         WriteOutcome result = task(Activity.WRITE).create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600));
         assertThat(wasLost).isTrue();
@@ -114,7 +114,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aRejectedWriteRevokesTheNewLease() throws Exception {
+    void rejectedWriteRevokesNewLease() throws Exception {
         put("/a", "v");
         List<Long> before = other.leases().ids();
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(600)))
@@ -123,7 +123,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aMoveWithALostResponseKeepsTheLeaseThroughUndoAndRedo() throws Exception {
+    void moveWithLostResponseKeepsLeaseThroughUndoAndRedo() throws Exception {
         long lease = putLeased("/a");
         AtomicBoolean wasLost = loseResponseWhen(() -> value("/b").equals("v"), () -> {});
         assertThat(run(plan(Kind.MOVE, "/a", "/b")).isAllDone()).isTrue();
@@ -136,7 +136,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aDuplicateSharesTheLease() throws Exception {
+    void duplicatedKeySharesLease() throws Exception {
         long lease = putLeased("/a");
         run(plan(Kind.COPY, "/a", "/b"));
         assertThat(keysOf(lease)).containsExactly("/a", "/b");
@@ -173,7 +173,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aCopyFromAnotherClusterGrantsOneLeasePerSourceLease() throws Exception {
+    void copyFromAnotherClusterGrantsOneLeasePerSourceLease() throws Exception {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.IMPORT, "/a", "/b")).isAllDone()).isTrue();
@@ -186,7 +186,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void anUnguardedDirectoryDeleteIsNotSentTwice() {
+    void unguardedDirectoryDeleteIsNotSentTwice() {
         put("/d/old", "v");
         loseResponseWhen(() -> value("/d/old").isEmpty(), () -> put("/d/new", "v"));
         assertThat(task(Activity.DELETE).write(new Write.DeletePrefix(Key.of("/d"))))
@@ -195,7 +195,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aDirectoryDeleteWithALostResponseKeepsLaterKeysAndCanBeUndone() throws Exception {
+    void directoryDeleteWithLostResponseKeepsNewerKeysAndIsUndoable() throws Exception {
         long lease = putLeased("/d/old");
         PlanRun previewed = deletion("/d");
         loseResponseWhen(() -> value("/d/old").isEmpty(), () -> put("/d/new", "v"));
@@ -206,7 +206,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aDirectoryDeleteKeepsKeysWrittenAfterThePreview() throws Exception {
+    void directoryDeleteKeepsKeysWrittenAfterPreview() throws Exception {
         long lease = putLeased("/d", "/d/1", "/d/sub/2", "/d/modified");
         PlanRun previewed = deletion("/d");
         put("/d/modified", "theirs");
@@ -237,7 +237,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aRestoredKeyReturnsToItsLeaseIfThatStillExists() throws Exception {
+    void reattachesRestoredKeyToSurvivingLease() throws Exception {
         long alive = putLeased("/restored/alive");
         other.leases().revoke(putLeased("/restored/revoked"));
         Writes.applied(other, Write.delete(Key.of("/restored/alive")));
@@ -273,7 +273,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aPlanCountsTheKeysThatItWouldDetach() throws Exception {
+    void planCountsKeysThatWouldLoseTheirLease() throws Exception {
         putLeased("/a/shared", "/b/shared", "/b/detached");
         put("/a/detached", "v");
         assertThat(plan(Kind.COPY, "/a", "/b").detachedCount()).isEqualTo(1);
@@ -295,7 +295,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aMoveOntoItsOwnSourcesLosesNoValue() throws Exception {
+    void overlappingMoveLosesNoValues() throws Exception {
         put("/a/b/k", "upper");
         put("/a/b/b/k", "lower");
 
@@ -404,7 +404,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void aPlanReadsItsDirectoriesInPages() throws Exception {
+    void planReadsItsDirectoriesInPages() throws Exception {
         assertAllDone(run(restore(300, i -> "/a/" + i + "/k", 1, _ -> 0)), 300);
         assertAllDone(run(plan(Kind.COPY, "/a", "/b")), 300);
         requestCount.set(0);

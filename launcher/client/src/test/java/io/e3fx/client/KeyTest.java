@@ -49,7 +49,7 @@ class KeyTest {
     }
 
     @Test
-    void aKeyIsCopiedExactlyUnlessATextFieldWouldChangeIt() {
+    void copiesKeyVerbatimUnlessTextFieldWouldAlterIt() {
         assertThat(Key.of("foo ").text()).isEqualTo("foo ");
         assertThat(Key.of("foo\r").text()).isEqualTo("\"foo\\r\"");
         assertThat(Key.of(Bytes.of(new byte[] {'a', (byte) 0xff}), '/').text()).isEqualTo("\"a\\xff\"");
@@ -102,7 +102,7 @@ class KeyTest {
         ":, a:b, x:y, x:y:b",
         ":, a:b, /, b"
     })
-    void aKeyKeepsItsNameInAnotherDirectory(char separator, String key, String directory, String expected) {
+    void keyKeepsItsNameInAnotherDirectory(char separator, String key, String directory, String expected) {
         assertThat(Key.parse(key, separator).in(Key.parse(directory, separator), separator))
                 .isEqualTo(Key.parse(expected, separator));
     }

@@ -31,12 +31,12 @@ class RetriesTest {
     private static final String CONFLICT = "conflict";
 
     @Test
-    void anAppliedWriteIsNotRepeated() throws Exception {
+    void doesNotRetryAppliedWrite() throws Exception {
         assertThat(write(TASK, true, LOST, UNSENT, FOUND)).isEqualTo(FOUND);
     }
 
     @Test
-    void aWriteThatWasNotAppliedIsSentAgain() throws Exception {
+    void retriesUnappliedWrite() throws Exception {
         assertThat(write(Retries.brief(Scheduler.SYSTEM), true, LOST, NOT_FOUND, UNSENT, APPLIED))
                 .isEqualTo(APPLIED);
     }
@@ -55,7 +55,7 @@ class RetriesTest {
     }
 
     @Test
-    void onlyATaskThatIsNotCancelledWaitsForAQuorum() throws Exception {
+    void onlyUncancelledTasksWaitForQuorum() throws Exception {
         assertThat(write(TASK, true, UNSENT, APPLIED)).isEqualTo(APPLIED);
         assertThatThrownBy(() -> write(Retries.brief(Scheduler.SYSTEM), true, UNSENT))
                 .isSameAs(UNSENT);
@@ -64,18 +64,18 @@ class RetriesTest {
     }
 
     @Test
-    void anUnguardedWriteIsNotRepeated() {
+    void doesNotRetryUnguardedWrite() {
         assertThatThrownBy(() -> write(TASK, false, LOST, NOT_FOUND)).isSameAs(LOST);
     }
 
     @Test
-    void theOutcomeStaysUnknownIfItCannotBeRead() {
+    void outcomeStaysUnknownIfVerificationReadFails() {
         assertThatThrownBy(() -> write(TASK, true, LOST, NOT_FOUND, CONFLICT, REJECTED))
                 .isSameAs(LOST);
     }
 
     @Test
-    void aWriteThatExceedsTheQuotaMayHaveBeenApplied() throws Exception {
+    void treatsWriteOverQuotaAsPossiblyApplied() throws Exception {
         EtcdException noSpace = new RejectedException(
                 EtcdError.of(Reason.NO_SPACE, 429, "etcdserver: mvcc: database space exceeded"), MEMBER);
 

@@ -62,7 +62,7 @@ class KeyAccessTest {
     }
 
     @Test
-    void aV2ConflictWhoseEntryCannotBeReadIsRejected() throws Exception {
+    void reportsV2ConflictAsRejectionIfEntryIsUnreadable() throws Exception {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
         Writes.applied(client, CREATE);
         cluster.traffic().refuseNext(SentRequest::isRead);
@@ -87,7 +87,7 @@ class KeyAccessTest {
     }
 
     @Test
-    void anEarlierIdenticalV2WriteDoesNotResolveALostRequest() throws Exception {
+    void doesNotMistakeEarlierIdenticalV2WriteForLostRequest() throws Exception {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
         Writes.applied(client, CREATE);
         Writes.applied(client, Write.delete(KEY));
@@ -98,7 +98,7 @@ class KeyAccessTest {
 
     @ParameterizedTest
     @EnumSource
-    void aReadOnlyConnectionSendsNoWrite(ApiVersion api) {
+    void readOnlyConnectionSendsNoWrite(ApiVersion api) {
         KeyAccess keys = connect(api, kit.options().withWriting(() -> false));
 
         assertThat(keys.write(CREATE)).isEqualTo(new WriteOutcome.Rejected(new RejectedException(EtcdError.READ_ONLY)));

@@ -45,7 +45,7 @@ class AuthClientTest {
     }
 
     @Test
-    void aUserIsCreatedOrChangedByTheSameRequest() throws Exception {
+    void createsAndUpdatesUserWithSameRequest() throws Exception {
         try (FakeMember member = new FakeMember((request, out) -> FakeMember.write(
                         out,
                         request.body().contains("new") ? 201 : 200,

@@ -33,7 +33,7 @@ class MembersClientTest {
     }
 
     @Test
-    void anUpdateSendsAllUrls() throws Exception {
+    void updateSendsAllUrls() throws Exception {
         try (FakeMember member = noContent(204);
                 V2Client client = Clients.client(member.endpoint())) {
             client.membership().update("ad", URLS);

@@ -61,7 +61,7 @@ class V2ClientTest {
     }
 
     @Test
-    void absentHeadersAreAbsentInTheReply() throws Exception {
+    void replyOmitsMissingHeaders() throws Exception {
         try (FakeMember member = new FakeMember((_, out) -> FakeMember.write(
                         out, 200, "application/json", "", "{\"etcdserver\":\"3.4.23\",\"etcdcluster\":\"3.4.0\"}"));
                 V2Client client = client(member.endpoint())) {

@@ -64,7 +64,7 @@ class ChangeStreamTest {
     }
 
     @Test
-    void aFullBatchIsNotTheEndOfTheMissedEvents() throws Exception {
+    void continuesCatchingUpAfterFullBatch() throws Exception {
         WatchResponse.Builder full = batch();
         LongStream.range(10, 1010).forEach(revision -> full.addEvents(put("/k", revision)));
         script = List.of(full.build(), batch().addEvents(put("/last", 1010)).build());
@@ -75,14 +75,14 @@ class ChangeStreamTest {
     }
 
     @Test
-    void aProgressNotificationConfirmsARangeWithoutChanges() throws Exception {
+    void progressNotificationConfirmsUnchangedRange() throws Exception {
         version = "3.5.13";
         catchUp();
         assertThat(delivered).isEmpty();
     }
 
     @Test
-    void anOlderMemberCannotConfirmARangeWithoutChanges() {
+    void olderMemberCannotConfirmUnchangedRange() {
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
                         RejectedException.class,
@@ -90,7 +90,7 @@ class ChangeStreamTest {
     }
 
     @Test
-    void eventsThatWereHeldBackWhenTheConnectionBrokeAreDeliveredOnceAfterResuming() throws Exception {
+    void deliversBufferedEventsOnceAfterReconnect() throws Exception {
         Event delete =
                 put("/gone/k", 12).toBuilder().setType(Event.EventType.DELETE).build();
         script = List.of(batch().addEvents(put("/new/k", 10))

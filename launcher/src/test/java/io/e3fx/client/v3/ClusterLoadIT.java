@@ -113,7 +113,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void fewLargeDirectoriesAreSkipped(Kind kind) throws Exception {
+    void listingSkipsContentsOfLargeSubdirectories(Kind kind) throws Exception {
         connect(kind);
         put(names(3000, i -> "/large/%d/%03d".formatted(i / 1000, i % 1000)));
         Children children = list("/large", new Children(false));
@@ -124,7 +124,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void aLongListingIsReadInWindowsAndMissesNoKey(Kind kind) throws Exception {
+    void splitsLongListingIntoRangesWithoutMissingKeys(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(3000, i -> "/windows/" + i);
         put(keys);
@@ -144,7 +144,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void aListingSurvivesCompactions(Kind kind) throws Exception {
+    void listingSurvivesCompactions(Kind kind) throws Exception {
         connect(kind);
         put(names(300, "/compacted/%03d/x"::formatted));
         put(List.of("/compacted/key"));
@@ -177,7 +177,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void aListingReadsNoValuesOrTtlsAndABatchOfValuesIsOneRequest(Kind kind) throws Exception {
+    void listsOnlyKeysAndReadsValuesInOneBatch(Kind kind) throws Exception {
         connect(kind);
         List<Key> keys =
                 names(16, "/rows/%02d"::formatted).stream().map(Key::of).toList();
@@ -197,7 +197,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void aSelectionIsReadAtOneRevisionOrNotAtAll(Kind kind) throws Exception {
+    void selectionIsReadAtOneRevisionOrNotAtAll(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(12_000, i -> "/export/" + i % 3000 + "/" + i);
         put(keys);
@@ -234,7 +234,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void aPageOfLargeValuesIsRequestedAgainWithFewerKeys(Kind kind) throws Exception {
+    void retriesOversizedPageWithFewerKeys(Kind kind) throws Exception {
         connect(kind);
         Bytes value = Bytes.of(new byte[1_000_000]);
         for (int i = 0; i < 20; i++) {

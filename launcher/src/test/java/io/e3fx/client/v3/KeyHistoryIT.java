@@ -91,12 +91,12 @@ class KeyHistoryIT {
 
     @Test
     @Order(1)
-    void anEmptyStoreHasACompleteHistory() throws Exception {
+    void emptyStoreHasCompleteHistory() throws Exception {
         assertThat(past(client, "/", Scope.SUBTREE)).isEqualTo(new Past(new Coverage(1, 1, false, true), List.of()));
     }
 
     @Test
-    void otherKeysAreNotTransferred() throws Exception {
+    void doesNotFetchUnrelatedKeys() throws Exception {
         set("/small/a", "1");
         Writes.applied(client, Write.delete(Key.of("/small/a")));
         fill("/other", 20, "x".repeat(20_000));
@@ -111,7 +111,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void aSiblingWithTheSamePrefixIsNotTransferred() throws Exception {
+    void doesNotFetchSiblingWithSamePrefix() throws Exception {
         set("/web", "1");
         set("/web/a", "2");
         set("/web-old/a", "x".repeat(20_000));
@@ -162,7 +162,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void aKeyThatWasNeverWrittenNeedsNoWatch() throws Exception {
+    void opensNoWatchForNeverWrittenKey() throws Exception {
         set("/elsewhere", "");
         set("/elsewhere", "");
         REQUESTS.clear();
@@ -176,7 +176,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void aPinnedClientReadsOneRevisionWithoutTtlsAndRejectsWrites() throws Exception {
+    void pinnedClientReadsOneRevisionWithoutTtlsAndRejectsWrites() throws Exception {
         set("/then/sub/gone", "1");
         Key leased = Key.of("/then/leased");
         KeyNode before = Writes.applied(client, Write.put(leased, Bytes.of("old"), Ttl.of(Duration.ofMinutes(9))))
@@ -205,7 +205,7 @@ class KeyHistoryIT {
 
     @Test
     @Order(Integer.MAX_VALUE - 2)
-    void aPinnedListingFailsIfItIsCompactedBetweenTwoRequests() throws Exception {
+    void pinnedListingFailsIfCompactedBetweenPages() throws Exception {
         set("/pin/a/key", "old");
         ClusterClient pinned = client.at(set("/pin/b", "old"));
         long newest = set("/pin/b", "new");
@@ -222,7 +222,7 @@ class KeyHistoryIT {
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
-    void aCompactionEndsTheHistory() throws Exception {
+    void compactionTruncatesHistory() throws Exception {
         long first = set("/a/key", "1");
         set("/a/key", "2");
         Writes.applied(client, Write.delete(Key.of("/a/key")));
@@ -254,7 +254,7 @@ class KeyHistoryIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void aRestrictedUserSeesTheReadableKeys() throws Exception {
+    void restrictedUserSeesReadableKeys() throws Exception {
         set("/app/mine/a", "1");
         set("/app/mine/b", "2");
         long revision = set("/app/other", "3");

@@ -246,7 +246,7 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
-    default void aLargeDeletionIsWatchedWithoutRequestingFragments() throws Exception {
+    default void largeDeletionIsWatchedWithoutRequestingFragments() throws Exception {
         int count = 3000;
         V3Client writer = connect();
         fill(writer, "/large", count, "v".repeat(1000));

@@ -40,7 +40,7 @@ class LeaseCleanupTest {
         "UNAVAILABLE, etcdserver: request timed out, false",
         "UNKNOWN, context deadline exceeded, false"
     })
-    void aNewLeaseIsRevokedOnlyIfThePutWasCertainlyNotApplied(Status.Code code, String message, boolean isRevoked)
+    void revokesNewLeaseOnlyIfPutDefinitelyFailed(Status.Code code, String message, boolean isRevoked)
             throws Exception {
         Leases leases = new Leases();
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))

@@ -34,7 +34,7 @@ class RestrictedStatsTest {
     }
 
     @Test
-    void aMemberWithoutQuorumIsReportedAsLeaderless() throws Exception {
+    void memberWithoutQuorumIsReportedAsLeaderless() throws Exception {
         try (FakeEtcd member = new FakeEtcd(new RootOnlyMaintenance(), new Members(false));
                 V3Client client = client(member)) {
             MemberStats stats = client.stats().value();

@@ -84,7 +84,7 @@ class DetachedIT {
     }
 
     @Test
-    void outlivesAnUpWithoutDetachAndExitsWhenItsStayFileIsDeleted() throws Exception {
+    void survivesForegroundUpAndExitsWhenDetachedMarkerIsDeleted() throws Exception {
         Path output = home.resolve("joined.out");
         Process up = e3fx(output, "up");
         try {
@@ -116,7 +116,7 @@ class DetachedIT {
     }
 
     @Test
-    void theEjectedFilesServeTheSameData() throws Exception {
+    void ejectedClusterServesSameData() throws Exception {
         Matcher endpoints = ENDPOINTS.matcher(run("env", "-s", "sh").out());
         assertThat(endpoints.find()).isTrue();
         try (V2Client client = new V2Client(Endpoint.parseList(endpoints.group(1)))) {

@@ -126,7 +126,7 @@ class DuIT {
 
     @Test
     @Order(2)
-    void aScanPausesBetweenPagesAndStaysAtItsRevision() throws Exception {
+    void scanPausesBetweenPagesAndStaysAtItsRevision() throws Exception {
         List<Duration> pauses = new ArrayList<>();
         List<Long> known = new ArrayList<>();
 
@@ -166,7 +166,7 @@ class DuIT {
 
     @Test
     @Order(4)
-    void aUserIsShownOnlyTheReadableKeys() {
+    void reportsOnlyKeysReadableByUser() {
         etcdctl("user", "add", "root:secret");
         etcdctl("user", "grant-role", "root", "root");
         etcdctl("user", "add", "ann:secret");

@@ -57,7 +57,7 @@ class EtcdSnapshotIT {
     }
 
     @Test
-    void everyRetainedRevisionSurvivesBothDirections() throws Exception {
+    void importAndExportPreserveEveryRetainedRevision() throws Exception {
         Assumptions.assumeTrue(RealEtcdCluster.isInstalled(), "the real etcd is installed");
         System.out.println("EtcdSnapshotIT seed: " + seed);
         List<Object> expected;

@@ -69,7 +69,7 @@ class RunIT {
     }
 
     @Test
-    void startsFromAFileAndCtlHintsAtItsV3Keys() throws Exception {
+    void startsFromSavedFileAndSuggestsV3WhenV2KeyIsMissing() throws Exception {
         Path file = folder.resolve("saved.e3fx");
         Process source = start("-m", "1", "--", "sh", "-c", SCRIPT);
         Map<String, String> variables = variables(source);
@@ -121,7 +121,7 @@ class RunIT {
     }
 
     @Test
-    void failuresHaveTheirOwnStatus() throws Exception {
+    void failuresHaveDistinctExitStatuses() throws Exception {
         String missing = folder.resolve("missing").toString();
 
         assertThat(start("-m", "1", "--", missing).waitFor()).isEqualTo(127);

@@ -86,7 +86,7 @@ class UpIT {
     }
 
     @Test
-    void rejectsASecondUpAndReportsADownFromElsewhere() throws Exception {
+    void rejectsSecondUpCommandAndReportsExternalShutdown() throws Exception {
         awaitLine(SERVING);
         assertSecondUpIsRejectedInOneLine();
 

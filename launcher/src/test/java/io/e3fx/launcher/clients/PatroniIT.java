@@ -79,7 +79,7 @@ class PatroniIT {
 
     /** In an idle pair the expiry of the primary's lease is the last watch event, so the replica must get it at once. */
     @Test
-    void anIdlePairFailsOverWithTheV3Api() throws Exception {
+    void idlePairFailsOverWithV3Api() throws Exception {
         withPair("etcd3", deployment -> {
             awaitIdle(deployment);
             failsOverWhenItsLeaderIsKilled(deployment);

@@ -34,7 +34,7 @@ class LocalClusterTest {
     }
 
     @Test
-    void aClosedClusterStartsNoMember() {
+    void closedClusterStartsNoMember() {
         cluster.close();
 
         assertThatExceptionOfType(ClusterException.class)
@@ -48,7 +48,7 @@ class LocalClusterTest {
     }
 
     @Test
-    void aMemberWhoseClusterIsClosingIsNotStarted() {
+    void doesNotStartMemberWhileClusterIsClosing() {
         MemberLayout member = cluster.layout().members().getFirst();
         List<ClusterEvent> events = new ArrayList<>();
         try (V2Client client = new V2Client(cluster.layout().endpoints(), ClientLimits.defaults())) {

@@ -29,7 +29,7 @@ final class NodeCacheIT {
     private Path folder;
 
     @Test
-    void aNodeStartsFromTheCacheUnlessTheJarsHaveChanged() throws Exception {
+    void usesAotCacheUnlessJarsChanged() throws Exception {
         NodeRuntime runtime = copyOfTheJars();
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
         Path outdated = Files.createFile(runtime.nodeLib().resolve("node-0123456789abcdef.aot"));

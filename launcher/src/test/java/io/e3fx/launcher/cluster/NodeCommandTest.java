@@ -24,7 +24,7 @@ class NodeCommandTest {
             new NodeRuntime(Path.of("/opt/jdk 25"), Path.of("/opt/it's/lib/node/node-1.jar"), Optional.empty());
 
     @Test
-    void aMemberIsStartedWithEtcdsFlags() {
+    void startsMemberWithEtcdFlags() {
         assertThat(command().arguments())
                 .containsExactly(
                         "/opt/jdk 25/bin/java",

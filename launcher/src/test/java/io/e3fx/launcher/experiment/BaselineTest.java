@@ -20,7 +20,7 @@ class BaselineTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
 
     @Test
-    void aHealthyClusterAllowsEveryExperiment() {
+    void healthyClusterAllowsEveryExperiment() {
         assertThat(Experiment.values())
                 .allSatisfy(experiment ->
                         assertThat(healthy(NAMES).blocker(experiment)).isEmpty());
@@ -39,14 +39,14 @@ class BaselineTest {
     }
 
     @Test
-    void aVoterThatTheLauncherDoesNotManageIsRejected() {
+    void rejectsUnmanagedVoter() {
         assertThat(with(status("a", "a", 10, List.of("a", "b", "c", "d"), List.of()))
                         .blocker(Experiment.KILL_LEADER))
                 .contains(new Rejected(Reason.OTHER_VOTERS));
     }
 
     @Test
-    void aLearnerPreventsOnlyAWipe() {
+    void learnerBlocksOnlyWipeExperiment() {
         Baseline baseline = with(status("a", "a", 10, NAMES, List.of("d")));
 
         assertThat(baseline.blocker(Experiment.LOSE_QUORUM)).isEmpty();
@@ -54,7 +54,7 @@ class BaselineTest {
     }
 
     @Test
-    void aWipeNeedsAllDataOnTheDisksOfTheOthers() {
+    void wipeRequiresFullyReplicatedData() {
         assertThat(with(status("b", "a", 9, NAMES, List.of())).blocker(Experiment.WIPE_AND_REJOIN))
                 .contains(new Rejected(Reason.NOT_REPLICATED, List.of("b")));
     }

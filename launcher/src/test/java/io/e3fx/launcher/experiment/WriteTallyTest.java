@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class WriteTallyTest {
 
     @Test
-    void anOutageLastsFromTheFirstFailedWriteToTheNextAcknowledgement() {
+    void measuresOutageFromFirstFailureToNextSuccess() {
         WriteTally failing =
                 WriteTally.EMPTY.after(0, 5, true).after(10, 30, false).after(40, 60, false);
         WriteTally recovered = failing.after(70, 75, true).after(80, 90, true);

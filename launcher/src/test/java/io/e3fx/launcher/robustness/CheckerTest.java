@@ -80,25 +80,25 @@ class CheckerTest {
     }
 
     @Test
-    void findsAGapInTheLog() {
+    void detectsGapInLog() {
         log.remove(event(X4));
         assertViolations(BROKEN_LOG);
     }
 
     @Test
-    void findsAWriteThatIsMissingAtTheEnd() {
+    void detectsLostFinalWrite() {
         call(50, put(C7), response(7));
         assertViolations(LOST_WRITE);
     }
 
     @Test
-    void findsAWriteWhoseRevisionWasReused() {
+    void detectsReusedRevision() {
         call(0, new Request.Put("a", "lost", NO_LEASE), response(2));
         assertViolations(LOST_WRITE);
     }
 
     @Test
-    void findsTwoDeletesOfOneEntry() {
+    void detectsDuplicateDelete() {
         log.add(deleted(7, "a"));
         call(50, new Request.Delete("a"), response(7, A3));
         assertViolations();
@@ -107,14 +107,14 @@ class CheckerTest {
     }
 
     @Test
-    void findsATransactionThatWasAppliedInPart() {
+    void detectsPartiallyAppliedTransaction() {
         log.add(event(C7));
         call(50, new Request.Txn("c", 0, List.of(put(C7), new Request.Delete("a")), List.of()), Failure.UNKNOWN);
         assertViolations(UNEXPLAINED_REVISION);
     }
 
     @Test
-    void findsATransactionThatTookTheWrongBranch() {
+    void detectsWrongTransactionBranch() {
         call(50, new Request.Txn("a", 2, List.of(), List.of()), new Response(6, false, List.of()));
         assertViolations();
         call(50, new Request.Txn("a", 2, List.of(), List.of()), response(6));
@@ -122,13 +122,13 @@ class CheckerTest {
     }
 
     @Test
-    void findsAReadThatMissesAKey() {
+    void detectsKeyMissingFromRead() {
         call(50, READ, response(6, A3));
         assertViolations(WRONG_RESPONSE);
     }
 
     @Test
-    void comparesAReadOfThePastWithThatRevision() {
+    void checksHistoricalReadAgainstRequestedRevision() {
         call(50, new Request.Range("a", 2, false), response(6, A2));
         assertViolations();
         call(50, new Request.Range("a", 2, false), response(6, A3));
@@ -136,7 +136,7 @@ class CheckerTest {
     }
 
     @Test
-    void findsAStaleReadUnlessItIsConcurrentOrSerializable() {
+    void detectsStaleReadUnlessConcurrentOrSerializable() {
         call(10, READ, response(2, A2));
         call(12, new Request.Range("", LATEST, true), response(2, A2));
         assertViolations();
@@ -145,20 +145,20 @@ class CheckerTest {
     }
 
     @Test
-    void findsAReadThatIsOlderThanAWatchEvent() {
+    void detectsReadOlderThanWatchEvent() {
         watch(6, new Events(nanos(35), List.of(deleted(6, "x"), deleted(6, "y"))));
         call(36, new Request.Range("a", LATEST, false), response(5, A3));
         assertViolations(STALE, LEASE_RESURRECTED);
     }
 
     @Test
-    void findsAWriteThatWasReadBeforeItWasSent() {
+    void detectsReadOfFutureWrite() {
         call(5, READ, response(3, A3, B3));
         assertViolations(STALE);
     }
 
     @Test
-    void anUnknownOutcomeTakesEffectAtMostOnce() {
+    void writeWithUnknownOutcomeAppliesAtMostOnce() {
         call(1, put(C7), Failure.UNKNOWN);
         assertViolations();
         log.add(event(C7));
@@ -176,14 +176,14 @@ class CheckerTest {
     }
 
     @Test
-    void findsARejectedWriteThatWasApplied() {
+    void detectsWriteAppliedDespiteRejection() {
         log.add(event(C7));
         call(50, put(C7), Failure.LEASE_NOT_FOUND);
         assertViolations(UNEXPLAINED_REVISION);
     }
 
     @Test
-    void findsAKeyThatVanished() {
+    void detectsVanishedKey() {
         log.add(deleted(7, "a"));
         assertViolations(UNEXPLAINED_REVISION);
     }
@@ -209,13 +209,13 @@ class CheckerTest {
 
     @ParameterizedTest
     @MethodSource("wrongStreams")
-    void findsEventsThatAreSkippedRepeatedReorderedSplitOrChanged(List<Notification> stream) {
+    void detectsSkippedRepeatedReorderedSplitOrChangedEvents(List<Notification> stream) {
         watches.add(new Watch("m", "", 1, stream));
         assertViolations(WRONG_EVENTS);
     }
 
     @Test
-    void findsAWatchThatIsCancelledWithoutCause() {
+    void detectsWatchFalselyCancelledAsCompacted() {
         watch(3, new Cancelled(4));
         assertViolations(FALSE_COMPACTION);
         compactions.add(4L);
@@ -225,7 +225,7 @@ class CheckerTest {
     }
 
     @Test
-    void findsAReadThatFailsWithoutCause() {
+    void detectsReadFalselyRejectedAsCompacted() {
         compactions.add(4L);
         call(50, new Request.Range("", 3, false), Failure.COMPACTED);
         assertViolations();
@@ -234,7 +234,7 @@ class CheckerTest {
     }
 
     @Test
-    void findsAnEarlyExpiryUnlessTheLeaseWasRevoked() {
+    void detectsEarlyExpiryUnlessLeaseWasRevoked() {
         lease(31, RENEWED);
         assertViolations();
         lease(32, RENEWED);
@@ -246,39 +246,39 @@ class CheckerTest {
     }
 
     @Test
-    void findsALeaseThatIsReportedGoneEarly() {
+    void detectsLeaseReportedExpiredTooEarly() {
         lease(26, GONE);
         assertViolations(LEASE_EXPIRED_EARLY);
     }
 
     @Test
-    void findsALeaseThatRemains() {
+    void detectsLeaseThatNeverExpires() {
         remainingLeases.add(8L);
         assertViolations(LEASE_NOT_EXPIRED);
     }
 
     @Test
-    void findsLeasedKeysThatRemain() {
+    void detectsLeasedKeysThatNeverExpire() {
         log.removeIf(event -> event.revision() == 6);
         operations.removeLast();
         assertViolations(LEASE_NOT_EXPIRED);
     }
 
     @Test
-    void findsAnExpiryInTwoRevisions() {
+    void detectsNonAtomicLeaseExpiry() {
         log.set(log.size() - 1, deleted(7, "y"));
         operations.removeLast();
         assertViolations(LEASE_NOT_ATOMIC);
     }
 
     @Test
-    void findsARenewalAfterTheExpiry() {
+    void detectsRenewalOfExpiredLease() {
         lease(50, RENEWED);
         assertViolations(LEASE_RESURRECTED);
     }
 
     @Test
-    void findsAKeyThatIsAttachedAfterTheExpiry() {
+    void detectsKeyAttachedToExpiredLease() {
         Entry late = new Entry("z", "late", 7, 7, 1, LEASE);
         log.addAll(List.of(event(late), deleted(8, "z")));
         call(50, put(late), response(7));
@@ -286,7 +286,7 @@ class CheckerTest {
     }
 
     @Test
-    void findsKeysThatOutliveTheirLease() {
+    void detectsKeysThatOutliveTheirLease() {
         lease(32, GONE);
         call(35, READ, response(5, A3, B3, X4, Y5));
         assertViolations(LEASE_RESURRECTED);

@@ -34,7 +34,7 @@ class UsageTallyTest {
     }
 
     @Test
-    void everyNodeOfABoundedTreeIsExact() {
+    void boundedTreeKeepsExactTotals() {
         Random random = new Random(8);
         NavigableMap<String, Integer> keys = new TreeMap<>();
         while (keys.size() < 3 * UsageTally.MAX_NODES) {
@@ -62,7 +62,7 @@ class UsageTallyTest {
     }
 
     @Test
-    void aVeryDeepKeyIsCountedWithoutANodeForEachLevel() {
+    void countsVeryDeepKeyWithoutNodePerLevel() {
         tally.add(Bytes.of("a/".repeat(100_000)), 0, 1, 0);
 
         UsageNode root = tally.finish();

@@ -63,7 +63,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void theOldFileCanBeReadWhileTheNewOneIsWritten() throws Exception {
+    void oldFileStaysReadableDuringWrite() throws Exception {
         Files.write(target, new byte[] {1});
         AtomicFile.write(temporary, target, out -> {
             out.write(2);
@@ -99,7 +99,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void anUncommittedFileIsDiscarded() throws Exception {
+    void discardsUncommittedFile() throws Exception {
         try (AtomicFile file = AtomicFile.open(target)) {
             file.out().write(1);
         }
@@ -108,7 +108,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void aBlockedRenameIsRetriedAndThenReported() throws Exception {
+    void retriesBlockedRenameBeforeFailing() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         AtomicFile.Rename blockedThreeTimes = () -> {
             if (attempts.incrementAndGet() % 4 != 0) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class JsonObjectTest {
 
     @Test
-    void eachStyleHasItsEscapes() {
+    void escapesStringsAccordingToStyle() {
         List<String> text = List.of("<&>/\"\\\n\b\f\u001fä\u2028");
         assertThat(JsonStyle.PLAIN.write(text)).isEqualTo("[\"<&>/\\\"\\\\\\n\\b\\f\\u001Fä\u2028\"]");
         assertThat(JsonStyle.ASCII.write(text)).isEqualTo("[\"<&>/\\\"\\\\\\n\\b\\f\\u001F\\u00E4\\u2028\"]");
@@ -37,7 +37,7 @@ class JsonObjectTest {
     }
 
     @Test
-    void strictAccessorsNameTheField() throws Exception {
+    void strictAccessorErrorsIncludeFieldName() throws Exception {
         JsonObject json = JsonObject.parse("{\"port\":1,\"big\":5000000000,\"none\":null,\"names\":[\"a\",1]}");
         assertThat(json.get("port", Long.class)).contains(1L);
         assertThat(json.list("none", String.class)).isEmpty();
@@ -54,7 +54,7 @@ class JsonObjectTest {
     }
 
     @Test
-    void goStyleHasGosEscapesAndPlainDecimals() {
+    void goStyleUsesGoEscapesAndPlainDecimals() {
         assertThat(JsonStyle.GO.write("a\"\\/\b\f\n\r\t\u0000\u007f<>&\u2028\u2029é🙂\ufffd"))
                 .isEqualTo(
                         "\"a\\\"\\\\/\\u0008\\u000c\\n\\r\\t\\u0000\u007f\\u003c\\u003e\\u0026\\u2028\\u2029é🙂\ufffd\"");

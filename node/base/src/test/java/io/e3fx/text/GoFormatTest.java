@@ -39,7 +39,7 @@ final class GoFormatTest {
     }
 
     @Test
-    void printableCharactersStayAndInvalidBytesAreEscaped() {
+    void escapesInvalidBytesButNotPrintableCharacters() {
         byte[] bytes = HexFormat.of().parseHex("c3a907e280a8ffe28041");
         String escaped = "é\\a\\u2028\\xff\\xe2\\x80A";
         assertThat(GoFormat.quoted(bytes)).isEqualTo('"' + escaped + '"');

@@ -62,7 +62,7 @@ class SnapshotFileTest {
 
     @ParameterizedTest
     @CsvSource({"34, range-now.json.gz", "20, range-at-compaction.json.gz"})
-    void hasTheKeysThatEtcdReturned(long revision, String response) throws Exception {
+    void keysMatchEtcdResponse(long revision, String response) throws Exception {
         String expected = new String(Samples.gunzip(Samples.FOLDER.resolve(response)), UTF_8).replaceAll("\\s", "");
         try (SnapshotFile file = Samples.open(Samples.FEATURES)) {
             SnapshotIndex index = SnapshotIndex.of(file, Long.MAX_VALUE, _ -> {});
@@ -107,7 +107,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void aWrittenFileHasTheSameContent() throws Exception {
+    void contentRoundTripsThroughFile() throws Exception {
         try (SnapshotFile file = Samples.open(Samples.FEATURES);
                 SnapshotFile copy =
                         Samples.open(write(new SnapshotStream(file.info(), Samples.changes(file)).readAllBytes()))) {
@@ -165,7 +165,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void anErrorNamesItsCause() throws Exception {
+    void rejectsInvalidFilesWithSpecificReason() throws Exception {
         byte[] good = Samples.gunzip(Samples.FEATURES);
         byte[] flipped = good.clone();
         flipped[500_000] ^= 1;
@@ -185,7 +185,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void anInterruptionCancels() {
+    void stopsWhenInterrupted() {
         assertThatThrownBy(() -> SnapshotFile.open(
                         Samples.FEATURES, _ -> Thread.currentThread().interrupt()))
                 .isInstanceOf(InterruptedException.class);

@@ -20,7 +20,7 @@ class SnapshotFuzzTest {
     private static final int[] EDGE_VALUES = {0, 1, 2, -1, 0xffff, Integer.MAX_VALUE, Integer.MIN_VALUE};
 
     @Test
-    void aMutatedDatabaseIsReadOrRejected(@TempDir Path folder) throws Exception {
+    void readsOrRejectsMutatedDatabase(@TempDir Path folder) throws Exception {
         long seed = Long.getLong("e3fx.fuzz.seed", System.nanoTime());
         System.out.println("SnapshotFuzzTest seed: " + seed);
         var random = new Random(seed);

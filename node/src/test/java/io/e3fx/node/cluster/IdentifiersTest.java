@@ -45,7 +45,7 @@ class IdentifiersTest {
     }
 
     @Test
-    void clusterIdComesFromTheMembersInUnsignedOrder() {
+    void derivesClusterIdFromMemberIdsInUnsignedOrder() {
         var small = new MemberId(0x548fee77becde7d6L);
         var middle = new MemberId(0xb250f89a589340eeL);
         var large = new MemberId(0xfc1d4d0b89379c7aL);

@@ -40,7 +40,7 @@ class MembershipTest {
     }
 
     @Test
-    void anotherTokenGivesOtherIds() {
+    void idsDependOnClusterToken() {
         var peers = Map.of(
                 "a",
                 urls("http://127.0.0.1:21412"),
@@ -57,7 +57,7 @@ class MembershipTest {
     }
 
     @Test
-    void oneMemberWithTwoPeerUrlsIsACluster() {
+    void acceptsSingleMemberWithTwoPeerUrls() {
         var peers = Map.of("a", urls("http://127.0.0.1:21413", "http://127.0.0.1:21412"));
         var membership = Membership.initial(peers, "e3fx-token");
 
@@ -97,7 +97,7 @@ class MembershipTest {
     }
 
     @Test
-    void onlyMembersPublish() {
+    void rejectsPublicationByUnknownOrRemovedMember() {
         var urls = urls("http://localhost:1");
         assertRejected(three.publish(new MemberId(1), "ghost", urls, DATA, 1), Problem.ID_NOT_FOUND);
         assertRejected(done(three.remove(ETCD1)).publish(ETCD1, "etcd1", urls, DATA, 1), Problem.ID_REMOVED);
@@ -113,7 +113,7 @@ class MembershipTest {
     }
 
     @Test
-    void anAddedMemberHasNoNameUntilItPublishes() {
+    void addedMemberHasNoNameUntilItPublishes() {
         var four = done(three.add(FOURTH, urls("http://h:2", "http://h:1")));
         assertThat(four.members()).hasSize(4);
         assertThat(four.clusterId()).isEqualTo(three.clusterId());
@@ -231,7 +231,7 @@ class MembershipTest {
     }
 
     @Test
-    void equalMembersMakeEqualValues() {
+    void membershipsWithSameMembersAreEqual() {
         var rebuilt = new Membership(three.clusterId(), TreePMap.from(three.byId()), HashTreePSet.empty());
 
         assertThat(rebuilt).isEqualTo(three).hasSameHashCodeAs(three);

@@ -17,7 +17,7 @@ class ClusterFlagsTest {
         "--max-learners=2 --experimental-max-learners=3, 2",
         "--max-learners=many, 1"
     })
-    void maxLearnersHasBothNames(String line, int expected) throws Exception {
+    void acceptsBothMaxLearnersFlagNames(String line, int expected) throws Exception {
         assertThat(run(line).config().cluster().maxLearners()).isEqualTo(expected);
     }
 
@@ -32,7 +32,7 @@ class ClusterFlagsTest {
                 "--feature-gates=LeaseCheckpoint=true,LeaseCheckpoint=false; false",
                 "--feature-gates=LeaseCheckpoint=false --experimental-enable-lease-checkpoint; false"
             })
-    void gateTakesPrecedenceOverItsFlag(String line, boolean expected) throws Exception {
+    void featureGateTakesPrecedenceOverFlag(String line, boolean expected) throws Exception {
         assertThat(run(line).config().cluster().checkpointsLeases()).isEqualTo(expected);
         assertThat(run(line).warnings()).isEmpty();
     }
@@ -48,7 +48,7 @@ class ClusterFlagsTest {
                 "--feature-gates=CompactHashCheck=true --compact-hash-check-time=0 --corrupt-check-time=-1s; false; 0; 60",
                 "--compact-hash-check-time=3s --corrupt-check-time=often; false; 0; 0"
             })
-    void corruptionChecksHaveBothSpellings(String line, boolean atStart, long seconds, long compactionSeconds)
+    void acceptsBothSpellingsOfCorruptionCheckFlags(String line, boolean atStart, long seconds, long compactionSeconds)
             throws Exception {
         assertThat(run(line).config().cluster().corruptionChecks())
                 .isEqualTo(new NodeConfig.CorruptionChecks(
@@ -56,7 +56,7 @@ class ClusterFlagsTest {
     }
 
     @Test
-    void gatesWithoutEffectAreWarnings() throws Exception {
+    void warnsAboutFeatureGatesWithoutEffect() throws Exception {
         assertThat(run("--feature-gates=LeaseCheckpoint,SetMemberLocalAddr=true,LeaseCheckpointPersist=true")
                         .warnings())
                 .containsExactly(

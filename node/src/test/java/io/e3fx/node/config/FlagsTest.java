@@ -36,7 +36,7 @@ class FlagsTest {
     }
 
     @Test
-    void helpShowsEachFlagWithAnEffectAndItsDefault() {
+    void helpListsEffectiveFlagsWithDefaults() {
         for (Flag<?> flag : Flags.ALL) {
             String line = "\n  --" + flag.name() + " '" + flag.defaultText() + "'\n";
             assertThat(Usage.help().contains(line)).as(flag.name()).isEqualTo(flag.treatment() instanceof Used);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InitialClusterTest {
 
     @Test
-    void membersKeepTheOrderInWhichTheyWereGiven() throws Exception {
+    void preservesMemberOrder() throws Exception {
         assertThat(of("c=http://c:1,a=http://a:1,b=http://b:1", "a", "http://a:1")
                         .peerUrlsByName())
                 .containsExactly(

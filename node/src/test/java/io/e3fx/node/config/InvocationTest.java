@@ -32,7 +32,7 @@ class InvocationTest {
     private static final List<NodeUrl> DEFAULT_CLIENT = List.of(http("localhost", 2379));
 
     @Test
-    void withoutFlagsEverythingHasEtcdsDefault() throws Exception {
+    void defaultsMatchEtcd() throws Exception {
         var expected = new NodeConfig(
                 "default",
                 new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT, List.of(), List.of()),
@@ -86,7 +86,7 @@ class InvocationTest {
                 "--bcrypt-cost=3",
                 "--self-signed-cert-validity=x"
             })
-    void invalidValueThatEarlierReleasesAcceptIsIgnoredWithAWarning(String word) throws Exception {
+    void onlyWarnsAboutInvalidValueAcceptedByEarlierReleases(String word) throws Exception {
         assertThat(config(word)).isEqualTo(config());
         assertThat(run(word).warnings()).singleElement().asString().contains(" is ignored: ");
     }
@@ -104,7 +104,7 @@ class InvocationTest {
                 "ETCD_DISCOVERY_TOKEN=token",
                 "ETCD_DISCOVERY_ENDPOINTS=http://discovery:2379"
             })
-    void variableThatTheFirstReleaseIgnoresDoesNotPreventTheStart(String assignment) throws Exception {
+    void toleratesVariableIgnoredByFirstRelease(String assignment) throws Exception {
         String[] variable = assignment.split("=", 2);
         var words = List.of("--initial-cluster=default=http://localhost:2380");
 
@@ -114,7 +114,7 @@ class InvocationTest {
     }
 
     @Test
-    void oldNamesOfTheCaFilesRequireCertificates() throws Exception {
+    void legacyCaFileFlagsRequireClientCertificates() throws Exception {
         List<String> secure = List.of(
                 "--listen-client-urls=https://localhost:1",
                 "--advertise-client-urls=https://localhost:1",
@@ -282,7 +282,7 @@ class InvocationTest {
     }
 
     @Test
-    void emptyTextMeansTheDefault() throws Exception {
+    void emptyValueUsesDefault() throws Exception {
         assertThat(config(
                         "--data-dir=",
                         "--wal-dir=",

@@ -82,7 +82,7 @@ class NodeUrlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/run/etcd.sock", "etcd.sock", "run/a:b", "localhost:2379"})
-    void socketPathIsAllThatFollowsTheScheme(String path) throws Exception {
+    void parsesEverythingAfterSchemeAsSocketPath(String path) throws Exception {
         NodeUrl url = NodeUrl.parse("unix://" + path);
 
         assertThat(url.address()).isEqualTo(UnixDomainSocketAddress.of(path));

@@ -176,7 +176,7 @@ class TlsAssemblyTest {
     }
 
     @Test
-    void versionsCanBeLimited() throws Exception {
+    void restrictsTlsVersions() throws Exception {
         assertThat(versions("TLS1.2", "TLS1.3")).isEqualTo(Versions.BOTH);
         assertThat(versions("TLS1.3", "")).isEqualTo(Versions.ONLY_1_3);
         assertThat(versions("", "TLS1.2")).isEqualTo(Versions.ONLY_1_2);

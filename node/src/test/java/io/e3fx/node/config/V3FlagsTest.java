@@ -24,7 +24,7 @@ class V3FlagsTest {
 
     @ParameterizedTest
     @CsvSource({"periodic, 0", "periodic, 0s", "revision, 0", "periodic, ''", "revision, ''", "'', 0", "'', ''"})
-    void zeroKeepsEverything(String mode, String text) throws Exception {
+    void zeroRetentionDisablesCompaction(String mode, String text) throws Exception {
         assertThat(retention(mode, text)).isEqualTo(new Retention.Everything());
         assertThat(run(compaction(mode, text)).warnings()).isEmpty();
     }
@@ -62,7 +62,7 @@ class V3FlagsTest {
 
     @ParameterizedTest
     @CsvSource({"5s, 5000", "100ms, 100", "99ms, 100", "0, 600000", "-1s, 600000"})
-    void progressIntervalHasBothNames(String text, long millis) throws Exception {
+    void acceptsBothProgressIntervalFlagNames(String text, long millis) throws Exception {
         for (String flag : List.of("--watch", "--experimental-watch")) {
             assertThat(api(flag + "-progress-notify-interval=" + text).progressInterval())
                     .hasMillis(millis);

@@ -42,7 +42,7 @@ class LessorTest {
     }
 
     @Test
-    void leaseThatIsNotRenewedIsRevokedThroughTheLog() {
+    void revokesExpiredLeaseThroughLog() {
         advance(TTL);
         assertThat(lessor.remaining(1)).isCompletedWithValue(Optional.of(Duration.ZERO));
 
@@ -62,7 +62,7 @@ class LessorTest {
     }
 
     @Test
-    void revocationThatFailsIsProposedAgain() {
+    void retriesFailedRevocation() {
         advance(TTL);
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
         consensus.fail();
@@ -98,7 +98,7 @@ class LessorTest {
     }
 
     @Test
-    void memberThatDoesNotLeadProposesNothing() {
+    void nonLeaderProposesNothing() {
         consensus.member.loseLeader();
         advance(TTL);
 
@@ -116,7 +116,7 @@ class LessorTest {
     }
 
     @Test
-    void leaseThatIsRenewedWithinTheIntervalNeedsNoLogEntry() {
+    void frequentlyRenewedLeaseNeedsNoCheckpoint() {
         advance(SECOND);
         assertThat(lessor.renew(1)).isCompletedWithValue(Optional.of(TTL));
         advance(SECOND.minusNanos(1));
@@ -126,7 +126,7 @@ class LessorTest {
     }
 
     @Test
-    void renewalClearsACheckpointThatIsInFlightBeforeItResponds() {
+    void renewalClearsInFlightCheckpointBeforeResponding() {
         proposeCheckpoint();
         CompletableFuture<Optional<Duration>> renewal = lessor.renew(1);
         consensus.commit();
@@ -139,7 +139,7 @@ class LessorTest {
     }
 
     @Test
-    void renewalClearsTheCheckpointOfAnEarlierLeaderAlsoDuringAnAlarm() {
+    void renewalClearsInheritedCheckpointEvenDuringAlarm() {
         proposeCheckpoint();
         consensus.commit();
         Lessor next = successor();

@@ -96,7 +96,7 @@ class BatchCodecTest {
     }
 
     @Test
-    void everyTruncationIsCorrupt() {
+    void reportsEveryTruncationAsCorruption() {
         byte[] whole = BatchCodec.encode(allCommands());
 
         for (int length = 0; length < whole.length; length++) {

@@ -90,7 +90,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void fullKeyspaceStillShrinks() {
+    void fullKeyspaceAcceptsNonGrowingWrites() {
         State full = full();
 
         State shorter = done(full, set("/a", "v"));
@@ -115,7 +115,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void fullKeyspaceStillExpires() {
+    void fullKeyspaceStillExpiresKeys() {
         Expiry soon = Expiry.after(1, NOW);
         Command<?> expiring = new Command.V2Write(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), soon), NOW);
         State full = done(with(1 << 20, State.initial(THREE)), expiring);
@@ -157,7 +157,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void historyMayTakeAnEighthOfTheLimit() {
+    void capsHistoryAtOneEighthOfLimit() {
         State state = with(80_000, State.initial(THREE));
         for (int i = 0; i < 100; i++) {
             state = done(state, set("/a", VALUE));

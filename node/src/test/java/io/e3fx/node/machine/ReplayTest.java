@@ -21,7 +21,7 @@ class ReplayTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void replayOfTheLogGivesTheSameBytes(long seed) {
+    void logReplayProducesIdenticalBytes(long seed) {
         List<Batch> log = Samples.randomBatches(new Random(seed), BATCHES);
         State live = State.initial(THREE);
         for (Batch batch : log) {

@@ -57,7 +57,7 @@ class StateBatchTest {
     }
 
     @Test
-    void skipsBatchesAndDropsMarkOfRemovedMember() {
+    void skipsBatchesFromRemovedMemberAndForgetsItsSequence() {
         applied(1, 1);
         Command<?> removal = new Command.RemoveMember(ORIGIN, NOW);
         State.BatchTransition own = state.apply(new Batch(origin(1), 2, List.of(removal)));
@@ -69,7 +69,7 @@ class StateBatchTest {
     }
 
     @Test
-    void gapsInTheSequenceAreFine() {
+    void acceptsSequenceGaps() {
         applied(1, 1);
         applied(1, 9);
 
@@ -87,7 +87,7 @@ class StateBatchTest {
     }
 
     @Test
-    void earlierIncarnationIsSkippedWhateverItsSequence() {
+    void skipsEarlierIncarnationRegardlessOfSequence() {
         applied(2, 1);
 
         assertSkipped(1, 1);

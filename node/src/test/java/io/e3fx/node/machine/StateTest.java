@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Tests single commands; see {@link StateBatchTest} for batches. */
 class StateTest {
     @Test
-    void bootstrapConsumesOneIndexPerMember() {
+    void bootstrapAdvancesIndexOncePerMember() {
         assertThat(State.initial(ONE).v2().store().etcdIndex()).isEqualTo(1);
         assertThat(State.initial(THREE).v2().store().etcdIndex()).isEqualTo(3);
     }
@@ -52,7 +52,7 @@ class StateTest {
     }
 
     @Test
-    void clusterOfOneIsAtIndexThreeWhenItIsReady() {
+    void singleMemberClusterIsReadyAtIndexThree() {
         assertThat(ready(ONE).v2().store().etcdIndex()).isEqualTo(3);
     }
 
@@ -67,7 +67,7 @@ class StateTest {
     }
 
     @Test
-    void authChangeConsumesIndexesWithoutEvents() {
+    void authChangeAdvancesIndexWithoutEvents() {
         V2AuthChange putUser = new V2AuthChange.PutUser("u", Optional.of(AuthSamples.hash(1)), TextList.ABSENT);
 
         State.Transition<?> first = ready(ONE).apply(new Command.ChangeAuth(putUser, NOW));
@@ -104,7 +104,7 @@ class StateTest {
     }
 
     @Test
-    void unchangedPublicationConsumesIndex() {
+    void republishingSameAttributesAdvancesIndex() {
         MemberId id = member(ONE, 0);
         State state = State.initial(ONE).apply(publish(id, "etcd1", "h:1")).next();
 
@@ -126,7 +126,7 @@ class StateTest {
 
     /** As counted on etcd 3.4.23. */
     @Test
-    void membershipChangesConsumeSameIndexesAsEtcd() {
+    void membershipChangesAdvanceIndexLikeEtcd() {
         State state = State.initial(ONE);
         MemberId id = new MemberId(4);
         long index = state.v2().store().etcdIndex();
@@ -158,7 +158,7 @@ class StateTest {
     }
 
     @Test
-    void theDataFormatIsRaisedAndNeverLowered() {
+    void dataFormatOnlyIncreases() {
         State initial = State.initial(ONE);
         State raised =
                 initial.apply(new Command.RaiseFormat(DataFormat.TWO, NOW)).next();
@@ -215,7 +215,7 @@ class StateTest {
     }
 
     @Test
-    void aBarrierChangesNothing() {
+    void barrierChangesNothing() {
         State state = State.initial(ONE).apply(set("/a", "1")).next();
 
         State.Transition<?> transition = state.apply(new Command.Barrier(NOW));

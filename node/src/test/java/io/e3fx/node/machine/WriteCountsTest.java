@@ -65,7 +65,7 @@ class WriteCountsTest {
     }
 
     @Test
-    void changesOfMembersCountAsWritesOfTheirKeys() {
+    void countsMembershipChangesAsV2Writes() {
         MemberId added = new MemberId(7);
         State state = State.initial(ONE);
         for (Command<?> command : List.<Command<?>>of(
@@ -93,7 +93,7 @@ class WriteCountsTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void aCommandCountsAsInEtcd(Command<?> command, List<String> expected) {
+    void countsCommandsLikeEtcd(Command<?> command, List<String> expected) {
         assertThat(counted(start.v2().counts(), start.apply(command).next().v2().counts()))
                 .isEqualTo(expected);
     }
@@ -157,7 +157,7 @@ class WriteCountsTest {
     }
 
     @Test
-    void changesOfUsersAndRolesCountAsWritesOfTheirKeys() {
+    void countsUserAndRoleChangesAsV2Writes() {
         assertThat(counted(user())).containsExactly("CREATE +5 -0");
         assertThat(counted(
                         user(),
@@ -183,7 +183,7 @@ class WriteCountsTest {
     }
 
     @Test
-    void aBatchThatWasAppliedBeforeIsNotCountedAgain() {
+    void doesNotCountDuplicateBatch() {
         Batch batch = new Batch(new Origin(member(ONE, 0), 1), 1, List.of(set("/a", "1")));
         State once = start.apply(batch).next();
         assertThat(counted(start.v2().counts(), once.v2().counts())).containsExactly("SET +1 -0");

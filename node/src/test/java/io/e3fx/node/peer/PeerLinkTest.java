@@ -107,7 +107,7 @@ final class PeerLinkTest {
 
     /** Ratis interrupts the threads that request votes as soon as it has a majority. */
     @Test
-    void anInterruptedCallerDoesNotBreakTheConnection() throws Exception {
+    void interruptedCallerDoesNotBreakConnection() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
             assertEchoes();
@@ -124,7 +124,7 @@ final class PeerLinkTest {
 
     /** A leader sends nothing else while it waits for the response to a piece of a snapshot. */
     @Test
-    void aDroppedCallFailsAfterTheFaultWithoutAnotherCall() throws Exception {
+    void droppedCallFailsOnceFaultIsHealed() throws Exception {
         Faults faults = new Faults(System::nanoTime);
         try (PeerServer _ = serve();
                 PeerNetwork faulty =

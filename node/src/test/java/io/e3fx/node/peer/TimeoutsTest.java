@@ -14,7 +14,7 @@ class TimeoutsTest {
     private final Timeouts timeouts = new Timeouts(checks::add);
 
     @Test
-    void oneCheckFailsOnlyTheFuturesThatAreOverdue() {
+    void failsOnlyOverdueFutures() {
         var patient = timeouts.limit(new CompletableFuture<>(), Duration.ofHours(1));
         var overdue = timeouts.limit(new CompletableFuture<>(), Duration.ZERO);
         assertThat(checks).hasSize(1);
@@ -27,7 +27,7 @@ class TimeoutsTest {
     }
 
     @Test
-    void checksStopWhenAllFuturesAreCompleteAndResumeWithTheNextOne() {
+    void schedulesChecksOnlyWhileFuturesArePending() {
         var inTime = new CompletableFuture<String>();
         var late = new CompletableFuture<String>();
         timeouts.ifIncomplete(inTime, Duration.ZERO, () -> late.complete("late"));

@@ -28,7 +28,7 @@ class ForceNewClusterTest {
 
     @ParameterizedTest
     @ValueSource(longs = {20, NO_SNAPSHOTS})
-    void aSurvivorKeepsItsKeysAndMembersThatAreAddedLater(long snapshotEntries) throws Exception {
+    void keepsKeysAndDoesNotDropNewMembersOnRestart(long snapshotEntries) throws Exception {
         try (RaftCluster cluster = running(folder, 3, snapshotEntries)) {
             MemberId survivor = cluster.follower();
             for (int i = 0; i < 50; i++) {
@@ -101,7 +101,7 @@ class ForceNewClusterTest {
     }
 
     @Test
-    void aLearnerBecomesTheOnlyVoterAlsoWhenTheRewriteWasInterrupted() throws Exception {
+    void learnerBecomesSoleVoterEvenAfterInterruptedRewrite() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId voter = cluster.leader();
             MemberId learner = cluster.addLearner(voter);
@@ -121,7 +121,7 @@ class ForceNewClusterTest {
     }
 
     @Test
-    void aMemberWhoseLogHasItsOwnRemovalIsRejected() throws Exception {
+    void rejectsRemovedMember() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             MemberId removed = cluster.follower();
             cluster.remove(cluster.leader(), removed);

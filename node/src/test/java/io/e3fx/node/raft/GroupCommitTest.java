@@ -278,7 +278,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void aBatchThatWasAbandonedIsNotAppliedAfterALaterOne() throws Exception {
+    void skipsAbandonedBatchCommittedAfterNewerBatch() throws Exception {
         GroupCommit commits = open(Duration.ofMillis(300), LONG);
         var a = commits.propose(set("a"));
         Sent lost = leader.next();
@@ -317,7 +317,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void aSnapshotWithoutTheBatchChangesNothing() throws Exception {
+    void ignoresSnapshotWithoutPendingBatch() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
@@ -328,7 +328,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void aSnapshotBeforeAnythingWasProposedChangesNothing() throws Exception {
+    void ignoresSnapshotBeforeFirstProposal() throws Exception {
         GroupCommit commits = withLongTimeouts();
         commits.replaced(leader.applied);
         var a = commits.propose(set("a"));

@@ -130,7 +130,7 @@ final class InjectedFaultsTest {
 
     /** Otherwise messages would queue up, because heartbeats are less than 100 ms apart. */
     @Test
-    void delaysDoNotAddUp() throws Exception {
+    void injectedDelayDoesNotAccumulateAcrossWrites() throws Exception {
         cluster.close();
         RaftCluster stable = new RaftCluster(folder.resolve("stable"), 3, 1_000_000);
         stable.election = RaftCluster.KEEPS_FIRST_LEADER;

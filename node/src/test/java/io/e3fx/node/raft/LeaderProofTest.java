@@ -189,7 +189,7 @@ class LeaderProofTest {
     }
 
     @Test
-    void aVoterThatIsSlowIsReplaced() {
+    void probesAnotherVoterIfOneIsSlow() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
 
         whenSlow.run();

@@ -161,7 +161,7 @@ class RaftFaultTest {
     }
 
     @Test
-    void aLogThatCannotBeWrittenIsReported() throws Exception {
+    void reportsUnwritableLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();

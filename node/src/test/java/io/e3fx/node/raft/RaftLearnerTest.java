@@ -78,7 +78,7 @@ class RaftLearnerTest {
     }
 
     @Test
-    void aLearnerStaysWhileVotersChangeAndExitsWhenItIsRemoved() throws Exception {
+    void learnerSurvivesVoterChangesAndExitsWhenRemoved() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId initialMember = cluster.leader();
             MemberId learner = cluster.addLearner(initialMember);
@@ -103,7 +103,7 @@ class RaftLearnerTest {
      * its promotion.
      */
     @Test
-    void aPromotedLearnerVotesWhenTheLeaderDiesDuringThePromotion() throws Exception {
+    void promotedLearnerVotesWhenLeaderDiesDuringPromotion() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
             MemberId learner = cluster.addLearner(cluster.leader());
             Faults faults = new Faults(System::nanoTime);
@@ -133,7 +133,7 @@ class RaftLearnerTest {
     }
 
     @Test
-    void aPairThatStopsDuringThePromotionElectsALeader() throws Exception {
+    void twoMemberClusterRecoversFromStopDuringPromotion() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId voter = cluster.leader();
             MemberId learner = cluster.addLearner(voter);

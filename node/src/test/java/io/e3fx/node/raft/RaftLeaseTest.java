@@ -91,7 +91,7 @@ class RaftLeaseTest {
     }
 
     @Test
-    void checkpointSurvivesTheLeaderAndARestartUntilTheLeaseIsRenewed() throws Exception {
+    void checkpointSurvivesFailoverAndRestartUntilRenewal() throws Exception {
         Duration ttl = Duration.ofHours(1);
         grant(cluster.leader(), ttl);
         RaftCluster.await("a checkpoint", () -> {

@@ -32,7 +32,7 @@ class RaftMembershipTest {
     Path folder;
 
     @Test
-    void aMemberThatWasAddedAndNeverStartedNeitherVotesNorBlocksWrites() throws Exception {
+    void unstartedMemberNeitherVotesNorBlocksWrites() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId only = cluster.leader();
             MemberId absent = cluster.add(only);
@@ -70,7 +70,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void aMemberThatJoinsCatchesUpBySnapshotAndLog() throws Exception {
+    void joiningMemberCatchesUpFromSnapshotAndLog() throws Exception {
         try (RaftCluster cluster = running(folder, 1, 50)) {
             MemberId initialMember = cluster.leader();
             for (int i = 0; i < 300; i++) {
@@ -165,7 +165,7 @@ class RaftMembershipTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aMemberThatJoinedRestartsInTheMiddleOfItsRemoval(boolean leads) throws Exception {
+    void addedMemberRestartsDuringItsRemoval(boolean leads) throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId initialMember = cluster.leader();
             MemberId joined = cluster.add(initialMember);
@@ -223,7 +223,7 @@ class RaftMembershipTest {
 
     /** After a restart no configuration is known to be committed. */
     @Test
-    void aMemberThatJoinedCampaignsAfterARestartWithoutASnapshot() throws Exception {
+    void addedMemberCampaignsAfterRestartWithoutSnapshot() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId initialMember = cluster.leader();
             MemberId joined = cluster.add(initialMember);
@@ -252,7 +252,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void theLastMemberIsNotRemoved() throws Exception {
+    void rejectsRemovalOfLastMember() throws Exception {
         try (RaftCluster cluster = running(folder, 1, NO_SNAPSHOTS)) {
             MemberId only = cluster.leader();
             assertThat(cluster.change(only, new Command.RemoveMember(only, RaftCluster.NOW)))
@@ -308,7 +308,7 @@ class RaftMembershipTest {
     }
 
     @Test
-    void movesBothMembersInTurn() throws Exception {
+    void changesPeerUrlsOfBothMembersInTurn() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {
             for (MemberId id : cluster.ids()) {
                 MemberUrl url = RaftCluster.freeUrl();

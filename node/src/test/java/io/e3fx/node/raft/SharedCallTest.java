@@ -66,7 +66,7 @@ class SharedCallTest {
     }
 
     @Test
-    void aBarrierThatCannotBeginFailsItsReads() {
+    void failsReadsIfBarrierCannotStart() {
         AtomicInteger tries = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {
             if (tries.incrementAndGet() == 1) {
@@ -81,7 +81,7 @@ class SharedCallTest {
 
     /** For example, a library may run out of off-heap memory. */
     @Test
-    void anErrorFailsItsReadsAndNoOthers() {
+    void errorThrownByBarrierFailsOnlyItsReads() {
         CompletableFuture<Applied> gate = new CompletableFuture<>();
         AtomicInteger requested = new AtomicInteger();
         SharedCall<Applied> broken = new SharedCall<>(() -> {

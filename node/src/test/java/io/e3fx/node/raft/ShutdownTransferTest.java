@@ -44,7 +44,7 @@ class ShutdownTransferTest {
     }
 
     @Test
-    void aStoppingLeaderIsSucceededByAVoterThatKeepsRunning() throws Exception {
+    void transfersLeadershipToRunningVoterOnShutdown() throws Exception {
         cluster.member(followers.getFirst()).prepareToStop();
         assertThat(cluster.leader()).isEqualTo(leader);
 
@@ -55,7 +55,7 @@ class ShutdownTransferTest {
     }
 
     @Test
-    void thereIsNoTransferWhenAllOthersAreStoppingOrDown() throws Exception {
+    void skipsTransferIfAllPeersAreStoppingOrDown() throws Exception {
         Leadership before = cluster.member(leader).leadership();
         cluster.member(followers.getFirst()).prepareToStop();
         cluster.stop(followers.getLast());

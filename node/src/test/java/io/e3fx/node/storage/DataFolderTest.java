@@ -122,7 +122,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aRestartIgnoresTheInitialFlags() throws Exception {
+    void restartIgnoresInitialFlags() throws Exception {
         open(new Flags("a", "t", PAIR)).close();
         SortedMap<String, List<MemberUrl>> others = new TreeMap<>(Map.of("a", urls("http://x:9")));
         try (DataFolder again = open(new Flags("a", "other", others))) {
@@ -263,7 +263,7 @@ class DataFolderTest {
     }
 
     @Test
-    void aStartThatFailedBeforeItWroteTheIdentityCanBeRepeated() throws Exception {
+    void canRetryStartThatFailedBeforeWritingIdentity() throws Exception {
         Files.createDirectories(member("wal"));
         open(new Flags("a", "t", PAIR)).close();
     }

@@ -55,7 +55,7 @@ class IdentityTest {
                 "\\u0041",
                 "\u0000\u007f\u0080\u2028"
             })
-    void aNameAndATokenMayHoldAnyCharacter(String odd) throws Exception {
+    void nameAndTokenMayContainAnyCharacter(String odd) throws Exception {
         SortedMap<String, List<MemberUrl>> initialMembers = new TreeMap<>(PAIR);
         initialMembers.put(odd, urls("http://odd:2380"));
         Identity identity = initialMember(odd, odd, initialMembers, Long.MAX_VALUE);
@@ -126,7 +126,7 @@ class IdentityTest {
     }
 
     @Test
-    void aMemberThatJoinedHasTheIdThatItWasGiven() throws Exception {
+    void joinedMemberKeepsAssignedId() throws Exception {
         MemberId given = new MemberId(-2);
         Identity joined = new Identity("c", new InitialMembers("token", PAIR), Optional.of(given), new DataId(1), 7);
         joined.write(file());

@@ -135,7 +135,7 @@ class PemTest {
     }
 
     @Test
-    void aCertificateThatIsCommentedOutIsIgnored() throws Exception {
+    void ignoresCommentedOutCertificate() throws Exception {
         String disabled = Files.readString(TestTls.file("ec.pem")).replaceAll("(?m)^", "# ");
         Path file = Files.writeString(folder.resolve("ca.pem"), disabled);
         assertThatThrownBy(() -> Pem.certificates(file)).hasMessageContaining("failed to find any PEM data");

@@ -48,7 +48,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void firstWriteConsumesFourExtraIndexes() {
+    void firstWriteAdvancesIndexByFourExtra() {
         V2AuthRun first = V2AuthRun.untouched().withUser("a");
         assertThat(first.indexesTaken()).isEqualTo(5);
 
@@ -57,7 +57,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void failedDeleteCountsAsFirstWriteUnlikeOtherErrors() {
+    void failedDeleteInitializesAuthStoreButOtherErrorsDoNot() {
         V2AuthRun first = V2AuthRun.untouched();
 
         first.apply(new V2AuthChange.Enable());

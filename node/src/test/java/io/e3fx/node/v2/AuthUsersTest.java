@@ -104,7 +104,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void removedUserIsGone() {
+    void removesUser() {
         run.withUser("a").with(new V2AuthChange.DeleteUser("a"));
 
         assertThat(run.auth().user("a")).isEmpty();

@@ -60,7 +60,7 @@ class BytesTest {
     }
 
     @Test
-    void equalBytesAreEqual() {
+    void equalityDependsOnContent() {
         Bytes one = Bytes.of("abc");
         Bytes same = Bytes.copyOf("xabc".getBytes(UTF_8), 1, 4);
 
@@ -80,7 +80,7 @@ class BytesTest {
     }
 
     @Test
-    void owningDoesNotCopy() {
+    void owningFactoryDoesNotCopyArray() {
         assertThat(Bytes.owning("abc".getBytes(UTF_8))).isEqualTo(Bytes.of("abc"));
         assertThat(Bytes.owning(new byte[0])).isSameAs(Bytes.EMPTY);
     }

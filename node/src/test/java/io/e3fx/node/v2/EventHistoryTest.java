@@ -18,7 +18,7 @@ class EventHistoryTest {
     private final V2StoreRun keys = new V2StoreRun();
 
     @Test
-    void emptyHistoryBeginsAtOneAndHasNothing() {
+    void emptyHistoryStartsAtIndexOne() {
         EventHistory history = V2Store.EMPTY.history();
 
         assertThat(history.oldestIndex()).isEqualTo(1);
@@ -26,7 +26,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void firstEventAtOrAfterTheIndexIsFound() {
+    void findsFirstEventAtOrAfterIndex() {
         V2Event first = keys.set("/a", "1");
         keys.set("/b", "2");
         V2Event third = keys.set("/a", "3");
@@ -40,7 +40,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void indexFarInTheFutureIsUnsigned() {
+    void treatsHugeIndexAsUnsigned() {
         keys.set("/a", "1");
 
         assertThat(history().firstFor(ALL, Long.MAX_VALUE)).isEmpty();
@@ -49,7 +49,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void exactlyTheNewestThousandAreKept() {
+    void keepsNewestThousandEvents() {
         writes(1000);
         assertThat(history().oldestIndex()).isEqualTo(1);
         assertThat(history().events()).hasSize(1000);
@@ -62,7 +62,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void nonKeyChangesCountTowardCapacity() {
+    void indexesWithoutEventsCountTowardCapacity() {
         writes(1000);
         EventHistory history =
                 keys.store().withIndexConsumed().withIndexConsumed().history();
@@ -89,7 +89,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void newestEventStaysHoweverLargeItIs() {
+    void keepsNewestEventRegardlessOfSize() {
         writes(10);
 
         EventHistory history = history().within(1);
@@ -135,7 +135,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void expiriesAreFound() {
+    void findsExpiryEvents() {
         keys.set("/a", "1", in(0));
         V2Event expired = keys.expire(NOW).getFirst();
 

@@ -31,7 +31,7 @@ class ExpiryTest {
     }
 
     @Test
-    void lastSecondOfEtcdsClockIsTheLimit() {
+    void acceptsExpiryUpToEtcdMaxTimestamp() {
         Instant wholeSecond = Instant.ofEpochSecond(NOW.getEpochSecond());
         long longest = LAST_SECOND - wholeSecond.getEpochSecond();
 

@@ -74,7 +74,7 @@ class KeyPathTest {
     }
 
     @Test
-    void firstGivesAncestors() {
+    void returnsAncestorAtGivenDepth() {
         KeyPath path = key("/a/b/c");
 
         assertThat(path.first(0)).isEqualTo(KeyPath.ROOT);

@@ -31,13 +31,13 @@ class V2StoreDirectoryTest {
     private final V2StoreRun keys = new V2StoreRun();
 
     @Test
-    void setMakesDirectory() {
+    void setCreatesDirectory() {
         assertThat(keys.makeDirectory("/a/b")).isEqualTo(event(SET, directory("/a/b", 1, 1)));
         assertThat(keys.keys()).containsExactly("/a", "/a/b");
     }
 
     @Test
-    void createMakesDirectory() {
+    void createsDirectory() {
         assertThat(keys.applies(store -> store.create(key("/a"), FOLDER, in(9), NOW)))
                 .isEqualTo(event(CREATE, expiring(directory("/a", 1, 1), 9)));
     }
@@ -121,7 +121,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void directoryWithChildrenIsNotRemovedAsEmpty() {
+    void rejectsNonRecursiveDeleteOfNonEmptyDirectory() {
         keys.set("/a/b", "1");
 
         assertThat(keys.rejects(store -> store.delete(key("/a"), Deletion.EMPTY_DIRECTORY, NOW)))

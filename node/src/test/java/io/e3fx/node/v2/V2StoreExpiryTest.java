@@ -29,7 +29,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void nothingIsDueInAnEmptyStore() {
+    void emptyStoreHasNothingToExpire() {
         assertThat(keys.store().nextExpiration()).isEmpty();
         assertThat(keys.expire(Instant.MAX)).isEmpty();
     }
@@ -155,7 +155,7 @@ class V2StoreExpiryTest {
     }
 
     @Test
-    void keySetAgainAfterItsExpiryIsNew() {
+    void setAfterExpiryCreatesNewKey() {
         keys.set("/a", "1", in(0));
         keys.expire(NOW);
 

@@ -23,7 +23,7 @@ class V2StoreInOrderTest {
     private final V2StoreRun keys = new V2StoreRun();
 
     @Test
-    void nameIsTheNextIndexInTwentyDigits() {
+    void nameIsNextIndexPaddedToTwentyDigits() {
         keys.set("/a", "0");
 
         assertThat(post("/q", value("1"))).isEqualTo(event(CREATE, file("/q/00000000000000000002", "1", 2, 2)));
@@ -66,7 +66,7 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void rejectsNameThatIsTakenWith105UntilAnotherWrite() {
+    void rejectsNameCollisionWith105UntilIndexAdvances() {
         keys.set("/q/00000000000000000002", "mine");
         StoreError taken = error(KEY_ALREADY_EXISTS, "/q/00000000000000000002", 1);
 

@@ -29,7 +29,7 @@ class V2StoreModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void storeAndNaiveKeyspaceAgreeOnRandomCommands(long seed) {
+    void matchesReferenceModelOnRandomCommands(long seed) {
         random.setSeed(seed);
         for (int step = 0; step < STEPS; step++) {
             String what = "seed " + seed + ", step " + step;

@@ -78,7 +78,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void updateKeepsTheCreatedIndexToo() {
+    void updateKeepsValueAndCreatedIndex() {
         keys.set("/a", "1");
 
         V2Event event = keys.applies(store -> store.update(key("/a"), same(), in(60), NOW));
@@ -104,7 +104,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void swapKeepsTheValueWhereTheConditionHolds() {
+    void successfulSwapKeepsValue() {
         keys.set("/a", "1");
         V2Condition holds = new V2Condition(Optional.of(Bytes.of("1")), 1);
         V2Condition fails = new V2Condition(Optional.of(Bytes.of("1")), 7);

@@ -30,7 +30,7 @@ class V2StoreRootTest {
     }
 
     @Test
-    void rootIsFoundWithoutIndexes() {
+    void rootExistsAndHasNoIndexes() {
         TreeNode.Directory root = keys.store().root();
 
         assertThat(keys.store().get(ROOT)).isEqualTo(new Lookup.Found(root));

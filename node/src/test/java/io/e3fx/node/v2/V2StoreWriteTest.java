@@ -34,7 +34,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void setMakesFileWithoutPrevNode() {
+    void setCreatesFileWithoutPrevNode() {
         V2Event event = keys.set("/a", "1");
 
         assertThat(event).isEqualTo(event(SET, file("/a", "1", 1, 1)));
@@ -64,7 +64,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void missingParentsAreMadeWithTheIndexOfTheWrite() {
+    void createsMissingParentsAtWriteIndex() {
         keys.set("/z", "0");
         keys.set("/a/b/c", "1");
 
@@ -91,7 +91,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void createMakesFile() {
+    void createsFile() {
         V2Event event = keys.applies(store -> store.create(key("/a/b"), value("1"), NEVER, NOW));
 
         assertThat(event).isEqualTo(event(CREATE, file("/a/b", "1", 1, 1)));
@@ -133,7 +133,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void updateOfMissingKeyNamesTheFirstMissingPart() {
+    void updateOfMissingKeyReportsFirstMissingSegment() {
         keys.makeDirectory("/a");
 
         assertThat(keys.rejects(store -> store.update(key("/a/b/c"), value("1"), NEVER, NOW)))
@@ -187,7 +187,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void keySetAgainAfterDeleteIsNew() {
+    void setAfterDeleteCreatesNewKey() {
         keys.set("/a", "1");
         keys.delete("/a");
 
@@ -195,7 +195,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void getOfMissingKeyNamesTheFirstMissingPart() {
+    void getOfMissingKeyReportsFirstMissingSegment() {
         keys.set("/a/f", "1");
 
         assertThat(keys.store().get(key("/a/b/c"))).isEqualTo(new Lookup.Missing(error(KEY_NOT_FOUND, "/a/b", 1)));
@@ -215,7 +215,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void nonKeyChangeConsumesIndex() {
+    void advancesIndexWithoutChangingKeysOrHistory() {
         V2Store store = V2Store.EMPTY.withIndexConsumed().withIndexConsumed();
 
         assertThat(store.etcdIndex()).isEqualTo(2);

@@ -20,7 +20,7 @@ class WatchScopeTest {
         "/_foo, /_foo, true",
         "/, /foo, false",
     })
-    void plainWatcherSeesItsNodeOnly(String watched, String changed, boolean seen) {
+    void nonRecursiveWatcherSeesOnlyItsKey(String watched, String changed, boolean seen) {
         assertThat(new WatchScope(key(watched), Depth.NODE).seesLive(key(changed)))
                 .isEqualTo(seen);
     }

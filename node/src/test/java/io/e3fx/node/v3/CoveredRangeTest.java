@@ -25,7 +25,7 @@ class CoveredRangeTest {
             .toList();
 
     @Test
-    void rangeIsCoveredWhenEachOfItsKeysIs() {
+    void rangeIsCoveredIfAllItsKeysAreCovered() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
         int covered = 0;

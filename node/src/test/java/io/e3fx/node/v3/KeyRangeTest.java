@@ -22,7 +22,7 @@ class KeyRangeTest {
     }
 
     @Test
-    void rangeEndItselfIsNotInTheRange() {
+    void rangeEndIsExclusive() {
         assertThat(in("a", "b")).containsExactly("a", "a\0", "a/", "aa");
     }
 

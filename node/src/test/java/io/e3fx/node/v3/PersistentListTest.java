@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PersistentListTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 63, 64, 65, 4096, 4097, 300_000})
-    void listOfAnySizeHasItsElementsInOrder(int size) {
+    void preservesElementOrderAtAnySize(int size) {
         List<Integer> source = IntStream.range(0, size).boxed().toList();
 
         PersistentList<Integer> sequence = PersistentList.of(source);

@@ -59,7 +59,7 @@ class RequestCheckTest {
 
     /** Cases txn-duplicate-put, txn-put-in-deleted-range and txn-nested-duplicate. */
     @Test
-    void keyThatIsPutTwiceOrPutAndDeletedIsADuplicate() {
+    void rejectsDuplicatePutOrPutAndDeleteOfSameKey() {
         assertThat(List.of(
                         txn(put("a", "1"), put("a", "2")),
                         txn(delete(key("a")), put("a", "2")),

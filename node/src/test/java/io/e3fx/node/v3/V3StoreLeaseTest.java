@@ -35,7 +35,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void leaseThatExistsIsNotGrantedAgain() {
+    void rejectsDuplicateLeaseId() {
         assertThat(run.rejected(new LeaseGrant(1, 5))).isEqualTo(V3Rejection.LEASE_EXISTS);
     }
 
@@ -54,7 +54,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void revokingDeletesAllKeysInOneRevisionAndInTheirOrder() {
+    void revokeDeletesKeysInOrderInOneRevision() {
         run.done(put("c", "3", 1));
         run.done(put("a", "1", 1));
         run.done(put("b", "2"));
@@ -135,7 +135,7 @@ class V3StoreLeaseTest {
     }
 
     @Test
-    void restartInvalidatesEarlierExpiry() {
+    void timerRestartInvalidatesPendingExpiry() {
         V3Leases.Run over = time(1);
         run.done(new LeaseRestart());
         run.done(new LeaseExpire(List.of(over)));

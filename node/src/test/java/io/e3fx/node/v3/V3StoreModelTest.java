@@ -20,7 +20,7 @@ class V3StoreModelTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void storeAndNaiveStoreAgreeOnRandomRequests(long seed) {
+    void matchesReferenceModelOnRandomRequests(long seed) {
         Random random = new Random(seed);
         RandomRequests requests = new RandomRequests(random);
         NaiveStore naive = new NaiveStore();

@@ -70,7 +70,7 @@ class V3StoreRangeTest {
     }
 
     @Test
-    void sortingComesBeforeTheLimit() {
+    void sortsBeforeApplyingLimit() {
         assertThat(keys(sorted(Target.VALUE, Order.ASCEND, 1))).isEqualTo("c");
         assertThat(keys(sorted(Target.KEY, Order.DESCEND, 2))).isEqualTo("cb");
     }
@@ -129,7 +129,7 @@ class V3StoreRangeTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, -1, 7})
-    void revisionZeroOrLessIsTheCurrentOne(long revision) {
+    void nonPositiveRevisionReadsLatest(long revision) {
         assertThat(run.done(at(revision)).kvs()).containsExactly(A, B, C);
     }
 

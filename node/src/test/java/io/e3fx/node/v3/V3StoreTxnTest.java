@@ -69,7 +69,7 @@ class V3StoreTxnTest {
     }
 
     @Test
-    void transactionThatChangesNothingHasTheOldRevision() {
+    void noOpTransactionDoesNotChangeRevision() {
         run.done(put("a", "1"));
 
         assertThat(run.done(txn(range(key("a")), delete(key("x")))).revision()).isEqualTo(2);
@@ -184,7 +184,7 @@ class V3StoreTxnTest {
 
     /** Case txn-compare-unknown. */
     @Test
-    void unknownTargetCountsAsEqualAndUnknownResultHolds() {
+    void unknownCompareTargetIsEqualAndUnknownOperatorSucceeds() {
         run.done(put("a", "1"));
 
         assertThat(holds("a", Result.EQUAL, new Compare.Unknown())).isTrue();

@@ -16,13 +16,13 @@ class V3StoreWriteTest {
     private final V3StoreRun run = new V3StoreRun();
 
     @Test
-    void firstPutMakesRevisionTwo() {
+    void firstPutCreatesRevisionTwo() {
         assertThat(run.done(put("a", "1"))).isEqualTo(new V3Response.Put(2, Optional.empty()));
         assertThat(run.kvs(key("a"))).containsExactly(kv("a", "1", 2, 2, 1));
     }
 
     @Test
-    void putOfTheSameValueIsAChange() {
+    void putOfSameValueCreatesRevision() {
         run.done(put("a", "1"));
         run.done(put("a", "1"));
 
@@ -47,7 +47,7 @@ class V3StoreWriteTest {
     }
 
     @Test
-    void ignoreValueKeepsTheValueAndIsAChange() {
+    void ignoreValueKeepsValueAndCreatesRevision() {
         run.done(put("a", "1"));
         run.done(put("a", "", Option.IGNORE_VALUE));
 
@@ -55,7 +55,7 @@ class V3StoreWriteTest {
     }
 
     @Test
-    void ignoreValueAndIgnoreLeaseNeedTheKey() {
+    void ignoreValueAndIgnoreLeaseRequireExistingKey() {
         assertThat(run.rejected(put("a", "", Option.IGNORE_VALUE))).isEqualTo(V3Rejection.KEY_NOT_FOUND);
         assertThat(run.rejected(put("a", "1", Option.IGNORE_LEASE))).isEqualTo(V3Rejection.KEY_NOT_FOUND);
     }

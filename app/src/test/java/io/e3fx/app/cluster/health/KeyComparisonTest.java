@@ -27,7 +27,7 @@ class KeyComparisonTest {
             FakeMaintenance.member(2, ObservedMember.ObservedState.FOLLOWER));
 
     @Test
-    void aMemberThatMissedAWriteOrADeleteIsStale() throws InterruptedException {
+    void marksMemberStaleAfterMissedWriteOrDelete() throws InterruptedException {
         assertThat(verdicts(List.of(has("b", 6, 6), has("a", 5, 5), has("a", 5, 5))))
                 .containsExactly(NEWEST, STALE);
         assertThat(verdicts(List.of(lacks(6), has("a", 5, 5), has("a", 5, 5)))).containsExactly(NEWEST, STALE);
@@ -35,12 +35,12 @@ class KeyComparisonTest {
     }
 
     @Test
-    void aMemberThatOnlyMissedOtherKeysIsNotStale() throws InterruptedException {
+    void ignoresMissedWritesToOtherKeys() throws InterruptedException {
         assertThat(verdicts(List.of(has("a", 5, 90), has("a", 5, 7)))).containsOnly(NEWEST);
     }
 
     @Test
-    void aWriteBetweenTheReadsMakesNoMemberStale() throws InterruptedException {
+    void concurrentWriteDoesNotMarkMembersStale() throws InterruptedException {
         assertThat(verdicts(List.of(has("a", 5, 5), has("b", 6, 6), has("c", 7, 7))))
                 .containsOnly(NEWEST);
     }
@@ -51,7 +51,7 @@ class KeyComparisonTest {
     }
 
     @Test
-    void aFailedReadIsNotAMissingKey() throws InterruptedException {
+    void distinguishesFailedReadFromMissingKey() throws InterruptedException {
         assertThat(verdicts(List.of(has("a", 5, 5), () -> {
                     throw new ClientException(Reason.UNREACHABLE, "");
                 })))

@@ -96,7 +96,7 @@ class ObservationsTest {
     }
 
     @Test
-    void threeElectionsInTenMinutesAreFrequent() {
+    void warnsOfThreeElectionsInTenMinutes() {
         for (int elections = 0; elections < 3; elections++) {
             assertThat(poll(member("a", LEADER, 9))).isEmpty();
             term += 4;
@@ -138,7 +138,7 @@ class ObservationsTest {
 
     @ParameterizedTest
     @EnumSource(MemberRoute.Kind.class)
-    void anUnreachableMemberIsAWarningOnlyIfItMayBeDown(MemberRoute.Kind route) {
+    void warnsOfUnreachableMemberOnlyIfPossiblyDown(MemberRoute.Kind route) {
         ObservedMember leader = member("a", LEADER, 10);
         List<String> advertised = List.of("http://localhost:2379");
 
@@ -151,14 +151,14 @@ class ObservationsTest {
     }
 
     @Test
-    void reportsAnAdvertisedUrlThatIsNotUsed() {
+    void reportsUnusedAdvertisedUrl() {
         assertThat(poll(routed(LEADER, MemberRoute.Kind.ENTERED, MemberRoute.Report.NONE)))
                 .containsExactly(new Finding.EnteredOnly(
                         List.of("b"), List.of("https://b:2379"), List.of("http://localhost:2379")));
     }
 
     @Test
-    void warnsOfAMemberThatStopsRespondingWhileItsPeersStayConnected() {
+    void warnsOfUnresponsiveMemberStillConnectedToPeers() {
         ObservedMember leader = member("a", LEADER, 10);
         Optional<URI> known = Optional.of(URI.create("http://localhost:2379"));
 

@@ -56,7 +56,7 @@ class MaintenanceViewTest {
     }
 
     @Test
-    void anAlarmIsDisarmed(FxRobot robot) {
+    void disarmsAlarm(FxRobot robot) {
         members.alarms = List.of(new Alarm("2", Alarm.Kind.NOSPACE));
         show(robot);
         robot.clickOn("#maintenance-DISARM");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class MemberLinkTest {
 
     @Test
-    void theLeaderReplicatesToConnectedFollowers() {
+    void leaderReplicatesToConnectedFollowers() {
         assertThat(states(ObservedState.FOLLOWER)).containsExactly(REPLICATING, IDLE, REPLICATING);
         assertThat(states(ObservedState.DOWN)).containsExactly(REPLICATING, IDLE, IDLE);
     }

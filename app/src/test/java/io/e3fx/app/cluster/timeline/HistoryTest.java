@@ -51,7 +51,7 @@ class HistoryTest {
     }
 
     @Test
-    void nothingIsKnownAboutAPeriodWithoutPolls() {
+    void recordsNoRolesOrRatesDuringPollingGap() {
         poll(0, 2, 1, LEADER);
         poll(1_000, 2, 11, LEADER);
         poll(60_000, 2, 500, LEADER);
@@ -89,7 +89,7 @@ class HistoryTest {
     }
 
     @Test
-    void aWipedMemberContinuesItsLane() {
+    void wipedMemberKeepsItsTimelineLane() {
         poll(0, 2, 1, LEADER, FOLLOWER);
         poll(1_000, 2, 1, LEADER, FOLLOWER);
         idSuffix = "-new";
@@ -114,7 +114,7 @@ class HistoryTest {
     }
 
     @Test
-    void aClockThatIsSetBackLeavesNoOverlap() {
+    void backwardClockJumpCausesNoOverlap() {
         poll(10_000, 2, 1, LEADER);
         poll(11_000, 2, 1, LEADER);
         poll(5_000, 2, 1, FOLLOWER);
@@ -144,7 +144,7 @@ class HistoryTest {
     }
 
     @Test
-    void reportsNoGapForSilentMemberRareProbesOrNoInitialSuccess() {
+    void reportsNoGapIfProbesAreInconclusive() {
         send(0, 3_000);
         acknowledge(3_010);
         send(8_000, 8_200);
@@ -157,7 +157,7 @@ class HistoryTest {
     }
 
     @Test
-    void aGapWhoseEndWasNotSeenHasNoUpperBound() {
+    void gapWithUnobservedEndHasNoUpperBound() {
         acknowledge(0);
         send(100, 1_100);
         history.record(new ProbeEvent.Interrupted());

@@ -23,7 +23,7 @@ class ProbeScheduleTest {
     }
 
     @Test
-    void missingResponseOrClusterChangeRaisesRateTemporarily() {
+    void probesFasterAfterMissingResponseOrClusterChange() {
         schedule.sent(START);
         assertThat(schedule.remaining(START)).isEqualTo(ProbeSchedule.FAST);
 

@@ -102,7 +102,7 @@ class TimelineViewTest {
 
     /** The content of a tab that is not selected stays in the scene. */
     @Test
-    void nothingIsDrawnBelowAnInvisibleParent(FxRobot robot) throws InterruptedException {
+    void skipsDrawingWhileParentIsHidden(FxRobot robot) throws InterruptedException {
         TimelineChart chart = robot.lookup("#timeline-chart").query();
         robot.interact(() -> {
             follow(ACCESS);

@@ -25,7 +25,7 @@ class SpacePaneTest {
 
     @ParameterizedTest
     @CsvSource({"100, 1", "99999, 1", "100000, 0.1", "800000, 0.8", "1200000, 1"})
-    void theBarIncludesTheRemainingQuotaOnlyIfTheDatabaseStaysVisible(long databaseBytes, double shareOfBar) {
+    void barOmitsFreeQuotaIfItWouldDwarfDatabase(long databaseBytes, double shareOfBar) {
         var space = new Space(
                 databaseBytes, List.of(new Space.Part(Space.Kind.LIVE, databaseBytes)), OptionalLong.of(QUOTA_BYTES));
         double share = FxExtension.onFx(() -> {
@@ -39,7 +39,7 @@ class SpacePaneTest {
     }
 
     @Test
-    void aSmallDatabaseIsNotReportedAsZeroPercent() {
+    void smallDatabaseIsNotReportedAsZeroPercent() {
         for (String name : List.of("quota", "quota.file", "quota.unknown")) {
             assertThat(texts.get(name, 0.0002, "2.0 GiB")).startsWith("That is less than 0.1% of");
             assertThat(texts.get(name, 0.25, "2.0 GiB")).startsWith("That is 25");

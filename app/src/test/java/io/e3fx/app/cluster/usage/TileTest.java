@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TileTest {
     /** The example from the "Squarified Treemaps" paper. */
     @Test
-    void tilesHaveTheAreaOfTheirWeightAndAreNearlySquare() {
+    void tilesAreProportionalToWeightAndNearlySquare() {
         long[] weights = {6, 6, 4, 3, 2, 2, 1};
 
         List<Tile> tiles = new Tile(0, 0, 6, 4).squarify(weights);

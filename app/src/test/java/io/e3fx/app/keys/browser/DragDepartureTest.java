@@ -13,7 +13,7 @@ class DragDepartureTest {
     private final DragDeparture departure = new DragDeparture();
 
     @Test
-    void leavesSoonAfterMovingOntoAnotherWindow() {
+    void detectsDragOntoAnotherWindowQuickly() {
         departure.over(INSIDE);
         assertThat(leavesWithin(Duration.ofMinutes(1))).isFalse();
         departure.exited(BESIDE);

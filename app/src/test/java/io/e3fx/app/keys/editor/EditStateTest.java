@@ -301,7 +301,7 @@ class EditStateTest {
     }
 
     @Test
-    void conflictWithoutLeaseGivesSameStateAsRead() {
+    void conflictOnUnleasedKeyNeedsNoExtraRead() {
         EditState comparing = saving.next(LEASED_CONFLICT);
         for (KeyNode current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
             assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));
@@ -311,7 +311,7 @@ class EditStateTest {
     }
 
     @Test
-    void conflictOlderThanWatchEventNeedsRead() {
+    void rereadsKeyIfConflictPredatesWatchEvent() {
         assertThat(saving.next(new Input.ServerChanged(key("/k", "newest", 9))).next(conflict(NEWER)))
                 .isInstanceOf(EditState.Comparing.class);
     }

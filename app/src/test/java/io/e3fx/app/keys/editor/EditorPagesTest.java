@@ -30,7 +30,7 @@ class EditorPagesTest {
     private final EditorPages pages = new EditorPages(editor, background);
 
     @Test
-    void comparisonReturnsWithItsKeyAndClosesOnSave() {
+    void restoresComparisonWhenKeyIsReselectedAndClosesItOnSave() {
         edit("/k", "mine");
         pages.toggleDraftChange();
         keys.put("/other", "x");

@@ -134,7 +134,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void draftReturnsWithItsKey() {
+    void restoresDraftWhenKeyIsReselected() {
         keys.put("/k", "old");
         keys.put("/other", "x");
         editor.select(Optional.of(Key.of("/k")));
@@ -257,7 +257,7 @@ class EditorViewModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void conflictNeedsNoRead(ApiVersion api) {
+    void showsConflictWithoutRereadingKey(ApiVersion api) {
         keys.use(api);
         draft("/k");
         keys.put("/k", "theirs");

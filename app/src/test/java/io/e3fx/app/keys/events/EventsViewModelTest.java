@@ -58,7 +58,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void withoutHistoryNewScopeStartsWithSeenEvents() {
+    void newScopeReusesReceivedEventsIfHistoryIsUnavailable() {
         EventsViewModel model = new EventsViewModel(Key.ROOT, Optional.empty(), background, kit.clock());
         model.watchedProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));
@@ -82,7 +82,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void onlyTheUserExtendsTheSearch() {
+    void searchesOlderRevisionsOnlyOnRequest() {
         EventsViewModel model = withHistory();
         model.watchedProperty().set(true);
         history.add(set("/old", 2));

@@ -77,7 +77,7 @@ class WatchedKeysViewModelTest {
     }
 
     @Test
-    void reportsChangeAfterPause() {
+    void delaysChangeNotification() {
         WatchedKeysViewModel patient = new WatchedKeysViewModel(
                 marked,
                 event -> own.contains(event.node().modRevision()),

@@ -91,7 +91,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void theDefaultFormatKeepsEveryKey() {
+    void defaultFormatKeepsEveryKey() {
         keys.put("/app/a", "1");
         assertDefault(FileFormat.NESTED_JSON, 1);
         keys.put("/app/binary", Bytes.of(new byte[] {(byte) 0xff}));
@@ -161,7 +161,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void aMissingKeyIsReported() {
+    void reportsMissingKey() {
         model.read(List.of(Key.of("/none")));
         assertThat(model.stateProperty().get()).isInstanceOf(State.ReadFailed.class);
     }

@@ -68,7 +68,7 @@ class DraggedFilesTest {
     }
 
     @Test
-    void dragThatReturnsDeletesItsFiles() {
+    void deletesFilesWhenDragReturnsToWindow() {
         files.write();
         files.release(true);
         assertThat(temporary).isEmptyDirectory();

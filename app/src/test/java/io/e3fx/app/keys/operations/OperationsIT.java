@@ -117,7 +117,7 @@ abstract class OperationsIT {
     }
 
     @Test
-    void aMoveLeavesHiddenKeysAndTheirDirectory() throws Exception {
+    void moveLeavesHiddenKeysAndTheirDirectory() throws Exception {
         other.set("/a/d/k", "1");
         other.set("/a/d/_hidden", "2");
         other.set("/a/l", "3", new Ttl.Seconds(300));
@@ -281,7 +281,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void aTtlIsSetExtendedAndRemoved(ApiVersion api) {
+    void setsExtendsAndRemovesTtl(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         set("/a/l", "2");
@@ -298,7 +298,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void aConflictNamesTheKeyAndItsValue(ApiVersion api) {
+    void conflictReportsKeyAndValue(ApiVersion api) {
         use(api);
         set("/a/k", "1");
         long shown = read("/a/k").modRevision();
@@ -310,7 +310,7 @@ abstract class OperationsIT {
 
     @ParameterizedTest
     @EnumSource
-    void aSaveWhoseRequestOrResponseIsLostIsAppliedOnce(ApiVersion api) throws Exception {
+    void appliesSaveOnceDespiteLostRequestOrResponse(ApiVersion api) throws Exception {
         use(api);
         set("/a/k", "old");
         AtomicInteger sent = new AtomicInteger();

@@ -58,7 +58,7 @@ class OutgoingFilesTest {
     }
 
     @Test
-    void namesThatWindowsReservesAreChanged() {
+    void replacesReservedWindowsNames() {
         assertThat(Stream.of("nul", "CON.txt", "aux .tar.gz", "com1", "a.", "a ", "...", "console", "com10", "a.nul")
                         .map(UserFiles::fileName))
                 .containsExactly(

@@ -41,7 +41,7 @@ class KeyTabsViewTest implements KeyTabsView.Host {
     }
 
     @Test
-    void clickShowsDoubleClickPinsAndMiddleClickClosesTab(FxRobot robot) {
+    void mouseSelectsPinsAndClosesTabs(FxRobot robot) {
         robot.interact(() -> {
             model.open(Key.of("/a/one"));
             model.show(Key.of("/a/two"));

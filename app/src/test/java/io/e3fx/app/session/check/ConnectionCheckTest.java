@@ -219,7 +219,7 @@ class ConnectionCheckTest {
     }
 
     @Test
-    void aMemberThatRespondsAtTheEnteredAddressNeedsNoMapping() throws Exception {
+    void suggestsNoMappingForMemberAtEnteredAddress() throws Exception {
         start(plain());
         serve(Map.of(), "http://127.0.0.1:1");
 

@@ -38,7 +38,7 @@ class FailureMessagesTest {
     }
 
     @Test
-    void everyErrorOfEtcdHasASpecificNextStep() throws IOException {
+    void everyEtcdErrorHasSpecificAdvice() throws IOException {
         assertThat(errors())
                 .hasSizeGreaterThan(90)
                 .allSatisfy(line -> assertThat(message(line))
@@ -47,7 +47,7 @@ class FailureMessagesTest {
     }
 
     @Test
-    void theMostSpecificPhraseSelectsTheStep() {
+    void selectsAdviceByMostSpecificPhrase() {
         assertThat(NextStep.of("etcdserver: can only promote a learner member")).contains(NextStep.CHECK_MEMBERS);
         assertThat(NextStep.of("etcdserver: can only promote a learner member which is in sync with leader"))
                 .contains(NextStep.AWAIT_LEARNER);
@@ -55,14 +55,14 @@ class FailureMessagesTest {
     }
 
     @Test
-    void anUnknownErrorIsQuotedWithAGeneralStep() {
+    void quotesUnknownErrorWithGenericAdvice() {
         assertThat(message("etcdserver: something new"))
                 .contains("etcdserver: something new")
                 .endsWith(texts.get(NextStep.READ_LOG.text()));
     }
 
     @Test
-    void aLearnerIsNotReportedAsDown() {
+    void learnerIsNotReportedAsDown() {
         assertThat(failureMessages.apply(new ClientException(
                         Reason.UNREACHABLE, "http://127.0.0.1:1: etcdserver: rpc not supported for learner")))
                 .contains("voting member");

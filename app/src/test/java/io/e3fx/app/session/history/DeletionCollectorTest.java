@@ -25,7 +25,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void aKeyIsListedUnderItsLastDeletionUnlessItExistsAgain() {
+    void listsLatestDeletionOfKeyUnlessRecreated() {
         delete(2, "/a", "/b", "/c");
         collector.accept(new Event(Action.CREATE, node("/a", 3), Optional.empty()));
         collector.accept(new Event(Action.CREATE, node("/b", 4), Optional.empty()));
@@ -53,7 +53,7 @@ class DeletionCollectorTest {
     }
 
     @Test
-    void theCommonPrefixEndsAtAWholeCharacter() {
+    void commonPrefixEndsAtCharacterBoundary() {
         delete(2, "/d/job-1", "/d/job-2");
         delete(3, "/e/\u00e4", "/e/\u00f6");
         assertThat(collector.deletions())

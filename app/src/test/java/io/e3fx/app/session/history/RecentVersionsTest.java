@@ -10,7 +10,7 @@ class RecentVersionsTest {
     private final FakeVersions past = new FakeVersions(0);
 
     @Test
-    void aLongHistoryCostsFourReads() throws InterruptedException {
+    void loadsLongHistoryWithFourReads() throws InterruptedException {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1000)).complete(past);
         assertThat(recent.versions()).extracting(KeyNode::version).containsExactly(1000L, 999L, 998L, 997L, 996L);
         assertThat(recent.end()).isEqualTo(RecentVersions.End.LIMIT);

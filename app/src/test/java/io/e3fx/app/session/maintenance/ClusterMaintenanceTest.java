@@ -131,7 +131,7 @@ class ClusterMaintenanceTest {
     }
 
     @Test
-    void snapshotComesFromAVoterThatHasReachedTheClusterRevision(@TempDir Path folder) throws Exception {
+    void takesSnapshotFromUpToDateVoter(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("a.db");
         members.partitioned = Set.of(3);
         members.revisions.put(4, 21L);

@@ -37,7 +37,7 @@ class MemberLocatorTest {
         "127.0.0.2:2379, localhost:2379, localhost:2379",
         "remote:2379, 172.17.0.2:2379, 172.17.0.2:2379"
     })
-    void neverProbesTheTwinOfAnEnteredMember(String entered, String advertised, String twin) throws Exception {
+    void neverProbesAdvertisedUrlOfEnteredMember(String entered, String advertised, String twin) throws Exception {
         servers.put(twin, "a");
         List<Member> members = List.of(member("a", "localhost", advertised));
         MemberLocator locator = locator(entered);
@@ -97,7 +97,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void aMappingReplacesTheAdvertisedUrlsButNotAnEnteredAddress() throws Exception {
+    void mappingReplacesAdvertisedUrlsButNotEnteredAddress() throws Exception {
         servers.putAll(Map.of("here:1", "a", "here:2", "b", "here:3", "a", "b:1", "b"));
         AddressMap map = new AddressMap(Map.of(
                 Endpoint.parse("localhost:1"), Endpoint.parse("here:3"),
@@ -125,7 +125,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void aTlsConnectionNeverFallsBackToPlainText() throws Exception {
+    void tlsConnectionNeverFallsBackToPlainText() throws Exception {
         servers.putAll(Map.of("a:1", "a", "b:1", "b"));
 
         assertThat(responding(
@@ -135,7 +135,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void aLoadBalancerIsNotTheAddressOfOneMember() throws Exception {
+    void doesNotMistakeLoadBalancerForMember() throws Exception {
         servers.putAll(Map.of("balancer:1", "a", "a:1", "a", "b:1", "b"));
         List<Member> members = List.of(member("a", "a", "a:1"), member("b", "b", "b:1"));
         MemberLocator locator = locator("balancer:1");
@@ -148,7 +148,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void oneTwinRulesOutAllAdvertisedUrls() throws Exception {
+    void ignoresAllAdvertisedUrlsIfOneReachesTwinCluster() throws Exception {
         servers.putAll(Map.of("tunnel:1", "a", "b:1", "b", "c:1", "c"));
         twins.add("b:1");
         List<Member> members = List.of(member("a", "a", "a:1"), member("b", "b", "b:1"), member("c", "c", "c:1"));

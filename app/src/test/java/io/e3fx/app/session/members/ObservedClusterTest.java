@@ -38,7 +38,7 @@ class ObservedClusterTest {
     }
 
     @Test
-    void aPartitionedMemberStaysIsolatedWithoutALeader() {
+    void partitionedMemberStaysIsolatedWithoutLeader() {
         ObservedCluster view = new ObservedCluster(
                 List.of(a(ObservedState.DOWN, 0), b(ObservedState.LEADERLESS, 2), c(ObservedState.LEADERLESS, 2)),
                 Optional.empty());

@@ -39,7 +39,7 @@ class RollbackDetectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void detectsTheLossOfAChangeThatOnlyTheWatchReported(ApiVersion api) throws Exception {
+    void detectsRollbackOfChangeSeenOnlyByWatch(ApiVersion api) throws Exception {
         long saved = put(api);
         var backup = cluster.state();
         ClusterClient client = watch(api);
@@ -55,7 +55,7 @@ class RollbackDetectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void reportsTheNewestRevisionIfTheRestoreOvertakesAPoll(ApiVersion api) throws Exception {
+    void reportsNewestRevisionIfClusterIsRestoredDuringPoll(ApiVersion api) throws Exception {
         long saved = put(api);
         var backup = cluster.state();
         put(api);
@@ -72,7 +72,7 @@ class RollbackDetectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void responseOvertakenByEventIsNotRollback(ApiVersion api) throws Exception {
+    void doesNotMistakeDelayedResponseForRollback(ApiVersion api) throws Exception {
         long older = put(api);
         ClusterClient client = watch(api);
         Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);

@@ -38,7 +38,7 @@ class SilentMembersTest {
             () -> now);
 
     @Test
-    void aMemberIsDownOnlyWhenTheLeaderCannotReachItEither() throws Exception {
+    void memberIsDownOnlyWhenLeaderCannotReachItEither() throws Exception {
         lastAddress = Optional.of(Endpoint.parse("b:1"));
         metrics = CONNECTED;
         assertThat(poll(LEADER, "a").observedState()).isEqualTo(UNREACHABLE);
@@ -69,7 +69,7 @@ class SilentMembersTest {
     }
 
     @Test
-    void leaderlessWitnessDoesNotMarkUnprobedMemberDown() throws Exception {
+    void leaderlessPeerDoesNotMarkUnprobedMemberDown() throws Exception {
         metrics = DISCONNECTED;
         assertThat(poll(LEADERLESS, "").observedState()).isEqualTo(DOWN);
 

@@ -130,7 +130,7 @@ class WatchLoopTest {
     }
 
     @Test
-    void aLowerIndexIsReportedAsARollback() throws InterruptedException {
+    void reportsLowerIndexAsRollback() throws InterruptedException {
         awaitLive();
         etcdIndex.set(4);
         loop.restart();

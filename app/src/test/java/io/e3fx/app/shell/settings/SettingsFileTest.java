@@ -54,7 +54,7 @@ class SettingsFileTest {
     Path folder;
 
     @Test
-    void storedDividersThatWouldCollapseAPaneAreClamped() throws Exception {
+    void clampsStoredDividersToKeepPanesVisible() throws Exception {
         Files.writeString(folder.resolve("settings.json"), """
                 {"version":1,"treeDivider":-1,"detailsDivider":0.999,"toolsDivider":7}""");
         Settings.Dividers loaded = new SettingsFile(folder).load().settings().dividers();

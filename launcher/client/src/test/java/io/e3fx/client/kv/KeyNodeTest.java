@@ -19,7 +19,7 @@ class KeyNodeTest {
     @ParameterizedTest
     @NullSource
     @ValueSource(longs = {1, 0, -2})
-    void aKeyThatIsAboutToExpireHasOneSecondLeft(@Nullable Long ttlSeconds) {
+    void reportsOneSecondTtlJustBeforeExpiry(@Nullable Long ttlSeconds) {
         KeyNode node = new KeyNode(
                 Key.of("/a"),
                 Optional.of(Bytes.of("v")),

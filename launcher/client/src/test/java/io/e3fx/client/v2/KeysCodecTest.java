@@ -47,7 +47,7 @@ class KeysCodecTest {
     }
 
     @Test
-    void theRootHasNeitherKeyNorIndexes() throws IOException {
+    void rootHasNeitherKeyNorIndexes() throws IOException {
         Event event = read("{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":[{\"key\":\"/a\",\"value\":\"1\","
                 + "\"modifiedIndex\":4,\"createdIndex\":3}]}}");
 

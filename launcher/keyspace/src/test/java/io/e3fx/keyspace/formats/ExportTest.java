@@ -21,7 +21,7 @@ class ExportTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCancelledWriteLeavesTheTargetAsItWas(FileFormat format) throws Exception {
+    void cancelledExportLeavesTargetUnchanged(FileFormat format) throws Exception {
         Path file = Files.writeString(home.resolve("old"), "before");
         Export export = Exports.of(List.of(new FileEntry("a", "1"), new FileEntry("b", "2")), format);
         Path place = format == FileFormat.FOLDER ? home.resolve("new") : file;
@@ -37,7 +37,7 @@ class ExportTest {
     }
 
     @Test
-    void anExportWarnsOfALeaseWhoseTtlIsUnknown() {
+    void warnsOfLeaseWithUnknownTtl() {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
             source.entry(new KeyNode(
                     Key.of("/a"),

@@ -209,7 +209,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void base64InOurCsvMayStartLikeAFormula() throws Exception {
+    void acceptsFormulaLikeBase64InExportedCsv() throws Exception {
         String table = "\uFEFFkey,value,ttl,encoding\n\"k\",\"'+AAA\",,base64\n\"z\",\"1\",,\n";
         assertThat(read("own-export.csv", table).entries())
                 .containsExactly(
@@ -224,7 +224,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void ourCsvMayHaveAnEmptyNameAndTheLongestTtl() throws Exception {
+    void acceptsEmptyNameAndMaxTtlInExportedCsv() throws Exception {
         List<FileEntry> entries = List.of(
                 new FileEntry("", ""),
                 new FileEntry(Bytes.of("a"), Bytes.EMPTY, Optional.of(Duration.ofSeconds(9_000_000_000L))));
@@ -235,7 +235,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void aCommentIsNotTheValueOfAnEmptyVariable() throws Exception {
+    void ignoresCommentAfterEmptyVariable() throws Exception {
         assertThat(read("empty-with-comment.env", "PASSWORD= # fill in\nPORT=80\n")
                         .entries())
                 .containsExactly(new FileEntry("PASSWORD", ""), new FileEntry("PORT", "80"));
@@ -243,7 +243,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void backslashesThatAreReadAsEscapesAreReported() throws Exception {
+    void warnsOfBackslashesParsedAsEscapes() throws Exception {
         FileContents variables = read("windows-path.env", """
                 DIR="C:\\new\\temp"
                 DOUBLED="C:\\\\new"
@@ -270,19 +270,19 @@ class KeyFilesTest {
     }
 
     @Test
-    void everySpellingOfYamlNullHasNoValue() throws Exception {
+    void recognizesAllYamlNullSpellings() throws Exception {
         FileContents read = read("nulls.yaml", "a: ~\nb: null\nc:\nd: Null\ne: NULL\nf: '~'\ng: !!str Null\n");
         assertThat(read.entries()).containsExactly(new FileEntry("f", "~"), new FileEntry("g", "Null"));
         assertThat(read.losses().names()).isEqualTo(Map.of(Loss.NO_VALUE, List.of("a", "b", "c", "d", "e")));
     }
 
     @Test
-    void aSecondYamlDocumentIsRejectedWithItsLine() {
+    void rejectsSecondYamlDocumentWithLineNumber() {
         assertRejected("two-documents.yaml", "server:\n  port: 8080\n---\nserver:\n  port: 80\n", Fault.DOCUMENTS, 3);
     }
 
     @Test
-    void aYamlAnchorMayHaveManyAliases() throws Exception {
+    void yamlAnchorMayHaveManyAliases() throws Exception {
         String aliases =
                 IntStream.range(0, 60).mapToObj(i -> "s" + i + ": *b\n").collect(Collectors.joining());
         assertThat(read("aliases.yaml", "base: &b {x: 1}\n" + aliases).entries())
@@ -304,7 +304,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void aYamlMergeIsShallowAndPrefersOwnNamesThenEarlierSources() throws Exception {
+    void yamlMergeIsShallowAndFollowsKeyPrecedence() throws Exception {
         String text = """
                 db: {port: 1}
                 <<: [{a: first, <<: {c: nested}}, {a: second, b: second, db: {host: h}}]
@@ -320,7 +320,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void anEmptyGatewayResponseHasNoKeys() throws Exception {
+    void emptyGatewayResponseHasNoKeys() throws Exception {
         String text = """
                 {"header":{"cluster_id":"14841639068965178418","member_id":"10276657743932975437","revision":"1","raft_term":"2"}}
                 """;
@@ -356,7 +356,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void anEmptyResultOfEtcdctlHasNoKeys() throws Exception {
+    void emptyEtcdctlOutputHasNoKeys() throws Exception {
         String text = """
                 {"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":1,"raft_term":2}}
                 """;
@@ -398,7 +398,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void aFolderImportSkipsMetadataAndReportsIt(@TempDir Path folder) throws Exception {
+    void folderImportSkipsMetadataAndReportsIt(@TempDir Path folder) throws Exception {
         Files.writeString(Files.createDirectory(folder.resolve(".git")).resolve("HEAD"), "ref");
         Files.writeString(Files.createDirectory(folder.resolve("d")).resolve(".DS_Store"), "");
         Files.writeString(folder.resolve(".gitignore"), "\uFEFFx\r\n");
@@ -408,7 +408,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void aDeepFolderExportCanBeImported(@TempDir Path home) throws Exception {
+    void deepFolderExportCanBeImported(@TempDir Path home) throws Exception {
         List<FileEntry> deep = List.of(new FileEntry("d/".repeat(20) + "k", "v"));
         try (Export export = Exports.of(deep, FileFormat.FOLDER)) {
             export.write(home.resolve("keys"), _ -> {});

@@ -15,13 +15,13 @@ class UserFilesTest {
     Path folder;
 
     @Test
-    void aMissingFileIsReportedAsMissing() {
+    void reportsMissingFile() {
         assertThatThrownBy(() -> UserFiles.text(folder.resolve("missing")))
                 .hasFieldOrPropertyWithValue("fault", Fault.NOT_FOUND);
     }
 
     @Test
-    void aFileIsReadUpToTheLimit() throws Exception {
+    void readsFileUpToSizeLimit() throws Exception {
         Path file = Files.write(folder.resolve("large"), new byte[UserFiles.MAX_BYTES]);
         assertThat(UserFiles.bytes(file).length).isEqualTo(UserFiles.MAX_BYTES);
         Files.write(file, new byte[UserFiles.MAX_BYTES + 1]);

@@ -93,7 +93,7 @@ class ExperimentIT {
     }
 
     @Test
-    void leavesAClusterWithAnotherFaultAlone() throws Exception {
+    void rejectsClusterWithExistingFault() throws Exception {
         cluster.orders().executeCommand(new ClusterCommand.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
         try {
             CommandRun runResult = run("kill-leader");
@@ -107,7 +107,7 @@ class ExperimentIT {
     }
 
     @Test
-    void excludesOtherExperimentsAndHealsWhenItIsTerminated() throws Exception {
+    void blocksConcurrentExperimentsAndHealsOnTermination() throws Exception {
         Process process = CommandProcess.builder(home, "experiment", "partition-leader", "--hold", "10m")
                 .redirectErrorStream(true)
                 .start();
@@ -127,7 +127,7 @@ class ExperimentIT {
     }
 
     @Test
-    void theOwnerRestartsAMemberThatAKilledExperimentLeftDown() throws Exception {
+    void ownerRestartsMemberAfterExperimentIsKilled() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
         cluster.orders().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");

@@ -63,7 +63,7 @@ class EjectionTest {
     }
 
     @Test
-    void theProcfileHasALineForEachMember() {
+    void procfileHasLineForEachMember() {
         assertThat(EJECTION.text(Format.PROCFILE).lines().filter(line -> !line.startsWith("#")))
                 .hasSize(2)
                 .allMatch(line -> line.matches("etcd[12]: /jdk/bin/java .*"));

@@ -38,7 +38,7 @@ class ApiChoiceTest {
         "ctl -peers=URL -w json -total-timeout 30s member promote 1, Cluster/MemberPromote",
         "ctl -C URL -u ann:secret --total-timeout 30s put a b, Auth/Authenticate"
     })
-    void v3IsUsedWithoutAVariable(String line, String firstCall) {
+    void defaultsToV3IfApiVariableIsUnset(String line, String firstCall) {
         var _ = run(Map.of("ETCDCTL_DIAL_TIMEOUT", "30s"), line.replace("URL", member.endpoint()));
 
         assertThat(member.calls()).extracting(FakeGrpcMember.Call::method).startsWith(firstCall);
@@ -46,7 +46,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS"})
-    void aV3OnlyCommandGoesToTheClusterThatV2WouldUse(String variable) {
+    void v3OnlyCommandHonoursV2EndpointVariables(String variable) {
         assertThat(run(
                         Map.of("ETCDCTL_API", "2", variable, member.endpoint()),
                         "ctl --timeout 30s --total-timeout 30s put a b"))
@@ -55,7 +55,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"ctl, ''", "etcdctl, 2"})
-    void commandInBothApisUsesV2(String name, String api) throws IOException {
+    void ambiguousCommandUsesV2(String name, String api) throws IOException {
         try (FakeMember v2 = new FakeMember(
                 (_, out) -> FakeMember.write(
                         out,
@@ -77,7 +77,7 @@ class ApiChoiceTest {
     }
 
     @Test
-    void helpUsesTheNameThatWasTyped() {
+    void helpUsesInvokedProgramName() {
         assertThat(run(Map.of(), "etcdctl put --help").out())
                 .startsWith("Usage: e3fx etcdctl put ")
                 .isEqualTo(run(Map.of(), "help etcdctl put").out());

@@ -44,7 +44,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void aNewFolderHasNoCluster() throws Exception {
+    void newFolderHasNoCluster() throws Exception {
         assertThat(files.record()).isEmpty();
     }
 

@@ -50,7 +50,7 @@ class NodeLogTest {
     }
 
     @Test
-    void aRunThatWroteNothingHasNoLines() throws Exception {
+    void returnsNoLinesForRunWithoutOutput() throws Exception {
         log.beginRun();
 
         assertThat(log.lastLines()).isEmpty();

@@ -106,7 +106,7 @@ class PortPlanTest {
     }
 
     @Test
-    void addedMemberOtherwiseUsesFreePortsTenAboveLast() throws Exception {
+    void addedMemberFollowsCustomPortsInStepsOfTen() throws Exception {
         SequencedMap<String, MemberPorts> others = new LinkedHashMap<>();
         others.put("a", new MemberPorts(4021, 4032));
         others.put("b", new MemberPorts(4001, 4022));
@@ -129,7 +129,7 @@ class PortPlanTest {
     }
 
     @Test
-    void skipsOtherClustersPortsAndReportsOnce() throws Exception {
+    void reportsSingleConflictWhenAnotherClusterOwnsPorts() throws Exception {
         PortPlan plan = PortPlan.bootstrapping(usual(), otherPorts("a", usual()), busy(2389));
 
         SequencedMap<String, MemberPorts> expected = new LinkedHashMap<>();

@@ -132,7 +132,7 @@ class LargeReadsIT {
 
     /** Every member applies a transaction, and applies it again after a restart. */
     @Test
-    void aTransactionOfManyFullRangesIsServed() throws Exception {
+    void servesTransactionWithManyFullRangeReads() throws Exception {
         int keys = fillToQuota(1_200);
         RequestOp keysOnly = RequestOp.newBuilder()
                 .setRequestRange(ALL.toBuilder().setKeysOnly(true).setMinModRevision(1))
@@ -145,7 +145,7 @@ class LargeReadsIT {
     }
 
     @Test
-    void clientsThatStopReadingDoNotKeepOldVersionsUntilTheHeapIsFull() throws Exception {
+    void stalledClientsDoNotExhaustHeapWithOldVersions() throws Exception {
         List<InputStream> stalled = new ArrayList<>();
         for (int round = 0; round < 14; round++) {
             for (int key = 0; key < 15; key++) {

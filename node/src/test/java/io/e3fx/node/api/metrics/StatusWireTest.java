@@ -26,7 +26,7 @@ final class StatusWireTest extends WireTest {
                     + "\"clientURLs\":[\"http://127.0.0.1:0\"]}";
 
     @Test
-    void theVersionHasEtcdsTwoFieldsAndNoNewline() throws IOException {
+    void versionResponseMatchesEtcdFormat() throws IOException {
         assertThat(get("/version").body()).isEqualTo("{\"etcdserver\":\"3.5.30\",\"etcdcluster\":\"3.5.0\"}");
     }
 
@@ -37,27 +37,27 @@ final class StatusWireTest extends WireTest {
     }
 
     @Test
-    void aPublishedMemberWithALeaderAndAQuorumIsHealthy() throws IOException {
+    void reportsHealthyOncePublishedWithLeaderAndQuorum() throws IOException {
         Response response = get("/health");
         assertThat(response.status()).isEqualTo(200);
         assertThat(response.body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
     }
 
     @Test
-    void aMemberWithoutALeaderIsNotHealthy() throws IOException {
+    void reportsUnhealthyWithoutLeader() throws IOException {
         node.consensus().loseLeader();
         assertUnhealthy("RAFT NO LEADER");
     }
 
     @Test
-    void aMemberThatGetsNoQuorumIsNotHealthy() throws IOException {
+    void reportsUnhealthyWithoutQuorum() throws IOException {
         node.consensus().failWith(new NotCommittedException("etcdserver: request timed out"));
         assertUnhealthy("RANGE ERROR:etcdserver: request timed out");
         assertThat(get("/health?serializable=true").status()).isEqualTo(200);
     }
 
     @Test
-    void aMemberWithAnAlarmIsNotHealthyUnlessTheAlarmIsExcluded() throws IOException {
+    void reportsUnhealthyOnAlarmUnlessExcluded() throws IOException {
         Alarm full = new Alarm(1, Alarm.Kind.NOSPACE);
         node.consensus().propose(new Command.V3Operation<>(new V3Request.Arm(full), Instant.EPOCH));
 

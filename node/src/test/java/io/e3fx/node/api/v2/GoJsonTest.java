@@ -106,7 +106,7 @@ class GoJsonTest {
     }
 
     @Test
-    void depthOfTenThousandIsRead() throws Exception {
+    void acceptsTenThousandNestingLevels() throws Exception {
         assertThat(user(nested(10_000)).name()).isEqualTo("a");
         assertThatThrownBy(() -> user(nested(10_001))).isInstanceOf(GoJson.MismatchException.class);
     }

@@ -25,13 +25,13 @@ final class KeyParametersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "t", "T", "TRUE", "true", "True"})
-    void trueHasSixForms(String text) throws MalformedRequestException {
+    void acceptsSixSpellingsOfTrue(String text) throws MalformedRequestException {
         assertThat(parse("GET", "", "recursive=" + text).isRecursive()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "f", "F", "FALSE", "false", "False"})
-    void falseHasSixForms(String text) throws MalformedRequestException {
+    void acceptsSixSpellingsOfFalse(String text) throws MalformedRequestException {
         assertThat(parse("GET", "", "recursive=" + text).isRecursive()).isFalse();
     }
 
@@ -98,7 +98,7 @@ final class KeyParametersTest {
         "%76alue=%C3%BC%26, \u00fc&",
         "Value=x, ''",
     })
-    void formsAreDecodedAsTheyAreInBrowsers(String form, String value) throws MalformedRequestException {
+    void decodesFormsLikeBrowsers(String form, String value) throws MalformedRequestException {
         assertThat(parse("PUT", form, "").value()).isEqualTo(Bytes.of(value));
     }
 

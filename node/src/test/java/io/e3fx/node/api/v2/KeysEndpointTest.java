@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class KeysEndpointTest {
     @Test
-    void aKeyIsTheDecodedPathAndMayBeAnyBytes() {
+    void decodesPathIntoArbitraryKeyBytes() {
         assertThat(key("/v2/keys")).isEqualTo(KeyPath.ROOT);
         assertThat(key("/v2/keys/")).isEqualTo(KeyPath.ROOT);
         assertThat(key("/v2/keys/x%2Fy/?a#b")).isEqualTo(KeyPath.of("/x/y"));

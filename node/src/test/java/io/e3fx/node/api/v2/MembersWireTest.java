@@ -55,7 +55,7 @@ final class MembersWireTest extends WireTest {
     }
 
     @Test
-    void aMembersOwnUrlsMayBeSetAgain() throws IOException {
+    void acceptsUpdateWithUnchangedUrls() throws IOException {
         assertStatus(204, "PUT", "/v2/members/" + SELF, urls("http://localhost:2380"));
     }
 
@@ -70,7 +70,7 @@ final class MembersWireTest extends WireTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"DELETE", "PUT"})
-    void withoutAnIdTheMethodIsNotAllowed(String method) throws IOException {
+    void missingIdReturns405(String method) throws IOException {
         for (String path : new String[] {"/v2/members", "/v2/members/"}) {
             Response response = client.send(method, path).response();
             assertThat(response.status()).isEqualTo(405);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** {@code /v2/stats} (cases stats-self, stats-store, cluster-stats-leader). */
 final class StatsWireTest extends WireTest {
     @Test
-    void theSelfStatisticsHaveEtcdsFieldsInItsOrder() throws IOException {
+    void selfStatsMatchEtcdFieldOrder() throws IOException {
         assertThat(get("/v2/stats/self").body())
                 .matches("\\{\"name\":\"default\",\"id\":\"8e9e05c52164694d\",\"state\":\"StateLeader\","
                         + "\"startTime\":\"[^\"]+Z\",\"leaderInfo\":\\{\"leader\":\"8e9e05c52164694d\","

@@ -79,7 +79,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void aWatcherOfOneNodeDoesNotSeeItsChildren() {
+    void nonRecursiveWatcherIgnoresChildren() {
         V2Watcher watcher = waiting("/d", WatchScope.Depth.NODE, 0, Span.STREAM);
 
         set("/d/x", "1");
@@ -88,7 +88,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void aWatcherOfTheRootSeesEverythingThatIsNotHidden() {
+    void rootWatcherSeesAllButHiddenKeys() {
         V2Watcher watcher = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 
         set("/a/b", "1");
@@ -262,7 +262,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void aReplacedStateEndsAllWatches() {
+    void stateReplacementCancelsAllWatches() {
         V2Watcher once = waiting("/a", WatchScope.Depth.NODE, 0, Span.ONCE);
         V2Watcher stream = waiting("/b/c", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
 

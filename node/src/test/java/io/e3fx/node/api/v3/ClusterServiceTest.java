@@ -39,7 +39,7 @@ class ClusterServiceTest {
             .build();
 
     @Test
-    void headerOfTheListHasNoRevision() {
+    void memberListHeaderHasNoRevision() {
         MemberListResponse list = list(LINEARIZABLE);
 
         assertThat(list.getMembersList()).containsExactly(self);
@@ -48,7 +48,7 @@ class ClusterServiceTest {
     }
 
     @Test
-    void listNeedsAQuorumOnlyWhenItMustBeLinearizable() {
+    void onlyLinearizableListRequiresQuorum() {
         methods.consensus.failWith(new NotCommittedException("no quorum"));
 
         assertThat(list(MemberListRequest.getDefaultInstance()).getMembersList())
@@ -93,7 +93,7 @@ class ClusterServiceTest {
     }
 
     @Test
-    void aLearnerIsMarkedUntilItIsPromoted() {
+    void listsMemberAsLearnerUntilPromoted() {
         MemberAddRequest learner =
                 add("http://h:1").toBuilder().setIsLearner(true).build();
         Member added = methods.response(ADD, learner, MemberAddResponse.class).getMember();

@@ -53,7 +53,7 @@ class HealthWireTest {
     }
 
     @Test
-    void memberReportsItsStatusAndSendsASnapshotWithItsHashLast() throws Exception {
+    void reportsStatusAndStreamsSnapshotWithTrailingHash() throws Exception {
         var status = server.unary(
                 "etcdserverpb.Maintenance/Status",
                 StatusRequest.getDefaultInstance(),

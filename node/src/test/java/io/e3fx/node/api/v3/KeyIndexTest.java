@@ -19,7 +19,7 @@ class KeyIndexTest {
     private final KeyIndex<Integer> index = new KeyIndex<>();
 
     @Test
-    void findsExactlyTheReadersOfKey() {
+    void findsOnlyReadersWhoseRangeContainsKey() {
         Map<Integer, KeyRange> readers = new HashMap<>();
         int found = 0;
         for (int i = 0; i < 3000; i++) {

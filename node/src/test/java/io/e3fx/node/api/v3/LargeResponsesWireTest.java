@@ -71,7 +71,7 @@ class LargeResponsesWireTest {
 
     @ParameterizedTest
     @ValueSource(ints = {LazyList.MAX_EAGER_SIZE, LazyList.MAX_EAGER_SIZE + 1})
-    void aRangeHonoursItsOptions(int limit) throws Exception {
+    void rangeHonoursItsOptions(int limit) throws Exception {
         long revision = server.store().revision();
         server.apply(WatchedStore.deleting(KEYS.getLast()));
         RangeRequest request = ALL.toBuilder()
@@ -155,7 +155,7 @@ class LargeResponsesWireTest {
     }
 
     @Test
-    void aResponseOfTwoGibibytesIsRejected() throws Exception {
+    void rejectsTwoGibibyteResponse() throws Exception {
         String value = "x".repeat(1 << 20);
         KEYS.subList(0, 17).forEach(key -> server.apply(WatchedStore.putting(key, value)));
         RequestOp get = RequestOp.newBuilder().setRequestRange(ALL).build();

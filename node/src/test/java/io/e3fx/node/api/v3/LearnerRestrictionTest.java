@@ -62,7 +62,7 @@ class LearnerRestrictionTest {
     }
 
     @Test
-    void aLearnerServesSerializableRangesStatusAndSnapshots() {
+    void learnerServesSerializableRangesStatusAndSnapshots() {
         assertThat(first("KV/Range", RANGE.toBuilder().setSerializable(true).build()))
                 .isInstanceOf(Next.Response.class);
         assertThat(first("Maintenance/Snapshot", SnapshotRequest.getDefaultInstance()))
@@ -71,7 +71,7 @@ class LearnerRestrictionTest {
     }
 
     @Test
-    void otherCallsAreRejectedUntilThePromotion() {
+    void learnerRejectsRestrictedCallsUntilPromoted() {
         Next<?> rejected =
                 new Next.End<>(new CallStatus(StatusCode.UNAVAILABLE, "etcdserver: rpc not supported for learner"));
         assertThat(List.of(
@@ -87,7 +87,7 @@ class LearnerRestrictionTest {
     }
 
     @Test
-    void theLeadershipIsNotMovedToALearner() {
+    void rejectsLeadershipTransferToLearner() {
         MoveLeaderRequest request =
                 MoveLeaderRequest.newBuilder().setTargetID(LEARNER.value()).build();
         assertThat(voter.rejection("/etcdserverpb.Maintenance/MoveLeader", request)

@@ -39,7 +39,7 @@ class MaintenanceWireTest extends WireTest {
     }
 
     @Test
-    void aSnapshotIsStreamedInParts() throws IOException {
+    void streamsSnapshotInChunks() throws IOException {
         Response snapshot = post("maintenance/snapshot", "{}");
 
         assertThat(snapshot.status()).isEqualTo(200);

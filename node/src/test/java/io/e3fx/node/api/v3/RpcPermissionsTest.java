@@ -145,7 +145,7 @@ class RpcPermissionsTest {
     }
 
     @Test
-    void everyServedMethodHasARow() {
+    void permissionTableCoversEveryMethod() {
         assertThat(methods(new ServedMethods()).map(RpcPermissionsTest::name))
                 .hasSameElementsAs(rows().map(Row::method).toList());
     }

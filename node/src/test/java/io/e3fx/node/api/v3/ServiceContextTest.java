@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ServiceContextTest {
     @Test
-    void handlerThatThrowsGivesAnInternalError() {
+    void handlerExceptionReturnsInternalError() {
         List<CallStatus> statuses = new ArrayList<>();
         Responder<String> responder = new Responder<>() {
             @Override

@@ -89,7 +89,7 @@ class V3WatchWireTest {
     }
 
     @Test
-    void everyCallThatRequiresALeaderIsRejectedWithoutOne() throws Exception {
+    void leaderlessMemberRejectsCallsThatRequireLeader() throws Exception {
         assertThat(range(HAS_LEADER).isOk()).isTrue();
         var keepAlive = keepAlive();
         keepAlive.next();

@@ -306,7 +306,7 @@ class WatcherStreamTest {
     }
 
     @Test
-    void aMemberThatHasNotCaughtUpCreatesNoWatchers() throws Exception {
+    void createsNoWatchersUntilMemberHasCaughtUp() throws Exception {
         Readiness readiness = new Readiness(Duration.ofSeconds(20));
         WatchDriver early = driver(readiness);
         early.send(WatchDriver.creation(key("a")));

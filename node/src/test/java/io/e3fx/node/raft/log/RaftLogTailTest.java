@@ -55,7 +55,7 @@ class RaftLogTailTest {
 
     /** The log is larger than the read buffer, and records span buffer boundaries. */
     @Test
-    void theEndOfALargeLogIsFound() throws Exception {
+    void findsEndOfLargeLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();

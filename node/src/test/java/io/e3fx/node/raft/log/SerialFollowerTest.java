@@ -112,7 +112,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void anEntryThatWasNotWrittenIsNotAcknowledgedWhenItIsSentAgain() throws Exception {
+    void doesNotAcknowledgeResentEntryAfterFailedWrite() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         RaftServer follower = new SerialFollower(ratis());
@@ -241,7 +241,7 @@ class SerialFollowerTest {
     }
 
     @Test
-    void anEntryThatDoesNotReachTheDiskIsNotAcknowledged() throws Exception {
+    void doesNotAcknowledgeUnsyncedEntry() throws Exception {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
 

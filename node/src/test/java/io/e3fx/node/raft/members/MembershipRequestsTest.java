@@ -43,7 +43,7 @@ class MembershipRequestsTest {
     private long nanos;
 
     @Test
-    void aHealthyClusterOfOneOrThreeGrows() {
+    void allowsAddToHealthyClusterOfOneOrThree() {
         for (int members : new int[] {1, 3}) {
             FakeConsensus consensus = healthy(members);
             assertAccepted(strict(consensus).request(add(NEW)));
@@ -101,7 +101,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void limitOfLearnersIsOneUntilAllMembersKnowFormatThree() {
+    void allowsOneLearnerUntilAllMembersSupportFormatThree() {
         FakeConsensus consensus = healthy(3);
         Optional<Membership.Problem> tooMany = Optional.of(Membership.Problem.TOO_MANY_LEARNERS);
         Command.MemberChange second = new Command.AddLearner(new MemberId(100), urls("second"), 2, NOW);
@@ -118,7 +118,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void movingIsNotChecked() {
+    void peerUrlUpdateSkipsHealthCheck() {
         FakeConsensus consensus = healthy(3);
         connections.since.clear();
         assertAccepted(strict(consensus).request(new Command.MoveMember(consensus.id(1), urls("n"), NOW)));
@@ -148,7 +148,7 @@ class MembershipRequestsTest {
     }
 
     @Test
-    void theLastMemberIsNeverRemoved() {
+    void rejectsRemovalOfLastMember() {
         FakeConsensus one = healthy(1);
         assertRejected(strict(one).request(remove(one.id(0))), NOT_ENOUGH);
         assertThat(any(one).request(remove(one.id(0))))

@@ -45,14 +45,14 @@ class VoterReconcilerTest {
             () -> nanos);
 
     @Test
-    void nothingIsDoneWhileVotersAndMembersAreTheSame() {
+    void doesNothingIfVotersMatchMembers() {
         tick();
         assertThat(ratis.requested).isEmpty();
         assertThat(reconciler.votes().isWithout(D, 0)).isTrue();
     }
 
     @Test
-    void onlyTheLeaderActs() {
+    void onlyLeaderReconcilesVoters() {
         ratis.leads = false;
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
@@ -61,7 +61,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void aMemberThatNeverStartedGetsNoVote() {
+    void doesNotAddUnstartedMemberAsVoter() {
         add(D);
         tick();
         assertThat(ratis.requested).isEmpty();
@@ -86,7 +86,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void aLearnerGetsAVoteOnceItIsPromoted() {
+    void addsPromotedLearnerAsVoter() {
         cluster.apply(new Command.AddLearner(D, urls("d"), NOW));
         cluster.apply(new Command.AdmitMember(D, DATA, NOW));
         cluster.reachable.put(D, DATA);
@@ -110,7 +110,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void aRemovedMemberLosesItsVote() {
+    void removedMemberLosesItsVote() {
         cluster.apply(new Command.RemoveMember(B, NOW));
         tick();
         assertThat(ratis.requested).containsExactly("remove " + B);
@@ -164,7 +164,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void theLastVoterIsKept() {
+    void keepsLastVoter() {
         ratis.current = Set.of(A);
         cluster.apply(new Command.RemoveMember(A, NOW));
         tick();
@@ -173,7 +173,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void aLastVoterThatWasRemovedGetsASuccessorFirst() {
+    void addsSuccessorBeforeRemovingLastVoter() {
         ratis.current = Set.of(A);
         cluster.apply(new Command.AdmitMember(B, DATA, NOW));
         cluster.apply(new Command.RemoveMember(A, NOW));
@@ -186,7 +186,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void retriesFailedMemberAfterDelayAndAfterOthers() {
+    void waitsAfterFailedAddAndTriesOtherMembersFirst() {
         MemberId e = new MemberId(5);
         for (MemberId id : List.of(D, e)) {
             add(id);

@@ -8,7 +8,7 @@ class CommitNotificationsTest {
     private final CommitNotifications notifications = new CommitNotifications();
 
     @Test
-    void unsentIndexIsDueAtSecondSample() {
+    void notifiesIfCommitIndexStaysUnsentForTwoSamples() {
         assertThat(notifications.sample(7)).isTrue();
         assertThat(notifications.isDue(6)).isFalse();
         assertThat(notifications.sample(7)).isFalse();
@@ -27,7 +27,7 @@ class CommitNotificationsTest {
     }
 
     @Test
-    void awaitedIndexIsDueUnlessFollowerHasIt() {
+    void notifiesOfAwaitedIndexOnlyIfFollowerIsBehind() {
         notifications.makeDue(3);
         assertThat(notifications.isDue(2)).isTrue();
         assertThat(notifications.isDue(3)).isFalse();

@@ -62,7 +62,7 @@ class PeerSecurityTest {
     }
 
     @Test
-    void memberThatWasAddedJoinsOverTls() throws Exception {
+    void addedMemberJoinsOverTls() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             MemberId initialMember = cluster.ids().getFirst();
             cluster.useTls(initialMember, member("ec"));

@@ -19,7 +19,7 @@ class GrpcErrorsTest {
         "2, auth: permission denied, false",
         "5, etcdserver: requested lease not found, false"
     })
-    void onlyAClearRejectionMeansThatATransactionWasNotApplied(int status, String text, boolean isUnknown)
+    void treatsTransactionAsUnappliedOnlyAfterDefiniteRejection(int status, String text, boolean isUnknown)
             throws Exception {
         assertThat(GrpcErrors.of(Endpoint.parse("127.0.0.1:2379"), V3Method.TXN, new GrpcException(status, text)))
                 .isInstanceOf(isUnknown ? OutcomeUnknownException.class : RejectedException.class);

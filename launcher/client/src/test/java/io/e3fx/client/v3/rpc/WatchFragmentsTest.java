@@ -25,7 +25,7 @@ class WatchFragmentsTest {
             .build();
 
     @Test
-    void fragmentsAddUpToTheResponseAndLeaveTheNextMessageUnread() throws IOException {
+    void splitsResponseWithoutConsumingNextMessage() throws IOException {
         InputStream body =
                 response.toByteString().concat(ByteString.copyFromUtf8("next")).newInput();
         WatchFragments fragments = new WatchFragments(body, response.getSerializedSize(), MAX_FIELD_BYTES);
@@ -39,7 +39,7 @@ class WatchFragmentsTest {
     }
 
     @Test
-    void aTruncatedResponseOrAnOversizedFieldFails() {
+    void rejectsTruncatedResponseOrOversizedField() {
         int length = response.getSerializedSize();
         ByteString bytes = response.toByteString();
         assertThatThrownBy(new WatchFragments(bytes.substring(0, 5000).newInput(), length, MAX_FIELD_BYTES)::next)

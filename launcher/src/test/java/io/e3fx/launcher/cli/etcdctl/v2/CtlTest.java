@@ -119,7 +119,7 @@ class CtlTest {
     }
 
     @Test
-    void aMissingKeyFailsWithStatus4() {
+    void missingKeyFailsWithStatus4() {
         respond(404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
 
         assertThat(ctl("get", "/missing")).isEqualTo(new CtlRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
@@ -127,13 +127,13 @@ class CtlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"get", "set"})
-    void aKeyIsRequired(String command) {
+    void requiresKeyArgument(String command) {
         assertThat(ctl(command))
                 .isEqualTo(new CtlRun(1, "", "Error:  key required\nTry: e3fx ctl " + command + " --help\n"));
     }
 
     @Test
-    void setPrintsWhatWasStored() {
+    void setPrintsStoredValue() {
         respond(
                 201,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v w\",\"modifiedIndex\":1,\"createdIndex\":1}}");
@@ -272,7 +272,7 @@ class CtlTest {
     }
 
     @Test
-    void usageErrorsAreStatus1AndUnknownCommandsStatus3() {
+    void exitsWith1OnUsageErrorAnd3OnUnknownCommand() {
         assertThat(run("", "ctl", "-C", "ftp://x", "ls").status()).isEqualTo(1);
         assertThat(run("", "ctl", "ls", "--nosuch").status()).isEqualTo(1);
         assertThat(run("", "ctl", "set", "--ttl", "abc", "/k", "v").status()).isEqualTo(1);

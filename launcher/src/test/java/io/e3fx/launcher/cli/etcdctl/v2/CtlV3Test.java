@@ -137,7 +137,7 @@ class CtlV3Test {
     }
 
     @Test
-    void anEndpointWithAnAlarmIsUnhealthy() {
+    void endpointWithAlarmIsUnhealthy() {
         member.respond(Status.OK, RangeResponse.getDefaultInstance());
         member.respond(Status.OK, nospace());
 
@@ -175,7 +175,7 @@ class CtlV3Test {
     }
 
     @Test
-    void aTransactionIsReadFromStandardInput() throws IOException {
+    void readsTransactionFromStandardInput() throws IOException {
         member.respond(
                 Status.OK,
                 TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build());
@@ -192,7 +192,7 @@ class CtlV3Test {
     }
 
     @Test
-    void theUserLogsInFirst() {
+    void authenticatesBeforeSendingRequest() {
         member.respond(
                 Status.OK, AuthenticateResponse.newBuilder().setToken("t.9").build());
         member.respond(Status.OK, PutResponse.getDefaultInstance());
@@ -232,7 +232,7 @@ class CtlV3Test {
     }
 
     @Test
-    void aKeepAliveFailsOver() {
+    void keepAliveFailsOver() {
         member.respond(STOPPED);
         second.respond(
                 Status.OK,
@@ -243,7 +243,7 @@ class CtlV3Test {
     }
 
     @Test
-    void aWatchResumesAfterItsLastEventAndNotAtTheRevisionOfTheHeader() throws IOException {
+    void resumesWatchFromLastEventRatherThanHeaderRevision() throws IOException {
         member.respond(STOPPED, created(), events(1, "b"));
         member.respond(STOPPED);
         second.respond(Status.OK, created(), canceled());

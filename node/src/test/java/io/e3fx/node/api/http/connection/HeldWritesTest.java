@@ -68,7 +68,7 @@ class HeldWritesTest {
     }
 
     @Test
-    void aFailureOfAHeldWriteIsReportedByTheNextOne() throws IOException {
+    void nextWriteReportsFailureOfHeldWrite() throws IOException {
         HeldWrites broken = new HeldWrites(_ -> {
             throw new IOException("reset");
         });

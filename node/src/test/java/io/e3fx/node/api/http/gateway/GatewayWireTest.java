@@ -162,7 +162,7 @@ class GatewayWireTest {
     }
 
     @Test
-    void aResponseThatIsWrittenInPiecesIsStillOneChunk() throws Exception {
+    void sendsIncrementallyWrittenResponseAsOneChunk() throws Exception {
         client.sendJson("POST", "/v3/echo/count", "{\"limit\":2}").head();
 
         assertThat(client.chunk()).startsWith("{\"result\":").endsWith("\"count\":\"1\"}}\n");
@@ -172,7 +172,7 @@ class GatewayWireTest {
     }
 
     @Test
-    void anHttp10ClientGetsAStreamWithoutChunks() throws Exception {
+    void streamsWithoutChunkingToHttp10Client() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream()
                     .write("POST /v3/echo/count HTTP/1.0\r\nContent-Length: 11\r\n\r\n{\"limit\":2}".getBytes(UTF_8));

@@ -142,7 +142,7 @@ class GrpcWireTest {
 
     /** The client is still sending when the server rejects the request. */
     @Test
-    void aRequestFarAboveTheLimitGetsItsStatus() {
+    void returnsErrorStatusForRequestFarAboveLimit() {
         RangeRequest huge = RangeRequest.newBuilder().setKey(bytes(20_000_000)).build();
         String text = "grpc: received message larger than max (%d vs. 100000)".formatted(huge.getSerializedSize());
         for (int i = 0; i < 10; i++) {
@@ -170,7 +170,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void trailersWaitForAMessageThatFlowControlHoldsBack() throws Exception {
+    void trailersWaitForMessageBlockedByFlowControl() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             var in = new DataInputStream(socket.getInputStream());
             OutputStream out = socket.getOutputStream();
@@ -190,7 +190,7 @@ class GrpcWireTest {
 
     /** The responses exceed the socket buffers. */
     @Test
-    void everyResponseReachesAClientThatReadsLate() throws Exception {
+    void deliversAllResponsesToLateReader() throws Exception {
         int calls = 4_000;
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -266,7 +266,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void aCallEndsAtItsDeadline() throws Exception {
+    void callTimesOutAtDeadline() throws Exception {
         CallOptions soon = CallOptions.DEFAULT.withDeadlineAfter(200, TimeUnit.MILLISECONDS);
         var rejection = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(request("wait", 0), soon));
         assertThat(rejection.getStatus().getCode()).isEqualTo(Code.DEADLINE_EXCEEDED);
@@ -319,7 +319,7 @@ class GrpcWireTest {
     }
 
     @Test
-    void aStreamThatIsCancelledIsClosed() throws Exception {
+    void closesCancelledStream() throws Exception {
         var quiet = new ListeningClient<>(client, GrpcClient.TALK);
         quiet.send(create(1));
         quiet.next();

@@ -32,7 +32,7 @@ class LazyEncodingTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void piecesAddUpToTheWholeEncoding(int seed) {
+    void lazyEncodingMatchesEagerEncoding(int seed) {
         Random random = new Random(seed);
         List<KeyValue> kvs = Stream.generate(() -> pair(random)).limit(seed % 8).toList();
         RangeResponse base = RangeResponse.newBuilder()
@@ -64,7 +64,7 @@ class LazyEncodingTest {
     }
 
     @Test
-    void aFieldThatIsEncodedOnceGivesTheSameBytes() {
+    void preEncodedFieldProducesSameBytes() {
         Event event = Event.newBuilder()
                 .setKv(KeyValue.newBuilder().setModRevision(7))
                 .build();
@@ -79,7 +79,7 @@ class LazyEncodingTest {
     }
 
     @Test
-    void aSizeBeyondTheLimitOfProtobufSaturates() {
+    void sizeSaturatesAboveProtobufLimit() {
         KeyValue large = KeyValue.newBuilder()
                 .setValue(ByteString.copyFrom(new byte[1 << 20]))
                 .build();

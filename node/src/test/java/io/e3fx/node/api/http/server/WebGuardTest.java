@@ -74,7 +74,7 @@ final class WebGuardTest {
         "HEAD, http://evil.test, 200",
         "OPTIONS, http://evil.test, 200",
     })
-    void aForeignOriginMayNotWrite(String method, String origin, int status) {
+    void rejectsWritesFromForeignOrigin(String method, String origin, int status) {
         assertThat(check(method, "Host: 127.0.0.1:2379", "Origin: " + origin)).isEqualTo(status);
     }
 

@@ -140,7 +140,7 @@ final class KitClusterControl implements ClusterControl {
     }
 
     @Override
-    public Optional<ClusterCommand.Receiver> orders() {
+    public Optional<ClusterCommand.Receiver> commandReceiver() {
         return Optional.of(this::executeCommand);
     }
 

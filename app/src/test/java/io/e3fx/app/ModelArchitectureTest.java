@@ -13,6 +13,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
+import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.destination.PlanTree;
 
 /** Rules about the data model that span the client, the keyspace module, the command line and the app. */
@@ -43,6 +44,14 @@ class ModelArchitectureTest {
             .callMethod(EtcdError.class, "errorCode")
             .orShould()
             .callMethod(EtcdError.class, "is", int.class);
+
+    @ArchTest
+    static final ArchRule v2NamesStayInV2PackagesAndTheKeyTree = noClasses()
+            .that()
+            .resideOutsideOfPackages("..v2..", "io.e3fx.app.keys.tree")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(V2Names.class);
 
     @ArchTest
     static final ArchRule v3DoesNotDependOnV2 = noClasses()

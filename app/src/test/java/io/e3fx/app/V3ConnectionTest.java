@@ -90,7 +90,7 @@ class V3ConnectionTest {
     void requestsThatRequireALoginAreNotRepeated() throws Exception {
         enableAuth();
         open(access()).start();
-        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
+        assertThat(next(WatchUpdate.Stale.class).failure().needsLogin()).isTrue();
         views.clear();
         Queues.take(kit, views);
         Queues.take(kit, views);
@@ -186,7 +186,7 @@ class V3ConnectionTest {
     void doesNotResendRejectedPassword() throws Exception {
         Session session = openAs("wrong");
 
-        assertThat(next(WatchUpdate.Stale.class).problem().needsLogin()).isTrue();
+        assertThat(next(WatchUpdate.Stale.class).failure().needsLogin()).isTrue();
         for (int round = 0; round < 3; round++) {
             assertThat(Queues.take(kit, views).members()).isEmpty();
             assertThatThrownBy(() -> session.keys().read(Key.of("/a/k"))).isInstanceOf(EtcdException.class);

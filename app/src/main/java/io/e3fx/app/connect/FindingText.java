@@ -57,7 +57,7 @@ final class FindingText {
                         f.members().stream()
                                 .map(m -> m.name() + " (" + m.advertised() + ")")
                                 .collect(Collectors.joining(", ")));
-            case ConnectionFinding.Other f -> failureMessages.apply(f.problem());
+            case ConnectionFinding.Other f -> failureMessages.apply(f.failure());
         };
     }
 }

@@ -76,7 +76,7 @@ public interface ClusterControl {
     Optional<LogTail> log(String member);
 
     /** Executes commands on members; absent unless the app owns the cluster. */
-    Optional<ClusterCommand.Receiver> orders();
+    Optional<ClusterCommand.Receiver> commandReceiver();
 
     /** Stops all members, even if they are set to keep running, and releases the cluster. */
     void stopAll();

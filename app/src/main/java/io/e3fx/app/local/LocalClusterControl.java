@@ -128,7 +128,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     @Override
-    public Optional<ClusterCommand.Receiver> orders() {
+    public Optional<ClusterCommand.Receiver> commandReceiver() {
         return current().map(LocalCluster::orders);
     }
 

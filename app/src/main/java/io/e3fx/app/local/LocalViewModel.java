@@ -277,7 +277,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     private void submit(ClusterCommand command, Consumer<Optional<String>> done) {
         ClusterChange<ClusterCommand.Receiver> change = receiver -> receiver.executeCommand(command);
-        background.run(() -> control.orders().flatMap(receiver -> change.attempt(receiver, texts)), done);
+        background.run(() -> control.commandReceiver().flatMap(receiver -> change.attempt(receiver, texts)), done);
     }
 
     /** The log of a member; empty if there is no such member. Blocks, so do not call it on the FX thread. */

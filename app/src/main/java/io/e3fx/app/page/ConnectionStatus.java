@@ -16,14 +16,14 @@ import java.util.Optional;
  * @param endpoint the member that is, or was last, read from
  * @param etcdIndex the newest revision that is shown
  * @param since when the current outage began; empty if there is none
- * @param problem the cause of the outage
+ * @param failure the cause of the outage
  */
 public record ConnectionStatus(
         State state,
         Optional<Endpoint> endpoint,
         long etcdIndex,
         Optional<Instant> since,
-        Optional<EtcdException> problem) {
+        Optional<EtcdException> failure) {
 
     public enum State {
         CONNECTING,
@@ -47,22 +47,22 @@ public record ConnectionStatus(
 
     /** The revision rollback that ended the connection, if any. */
     public Optional<Rollback> rollback() {
-        return problem.map(reason -> reason instanceof RolledBackException rolledBack ? rolledBack.rollback() : null);
+        return failure.map(reason -> reason instanceof RolledBackException rolledBack ? rolledBack.rollback() : null);
     }
 
     /** Whether members respond, but without a quorum. */
     public boolean lacksQuorum() {
-        return problem.filter(failure -> failure.is(Reason.NO_QUORUM)).isPresent();
+        return failure.filter(cause -> cause.is(Reason.NO_QUORUM)).isPresent();
     }
 
     /** Whether a different cluster now responds at the same endpoints. */
     public boolean isDifferentCluster() {
-        return problem.filter(failure -> failure.is(Reason.OTHER_CLUSTER)).isPresent();
+        return failure.filter(cause -> cause.is(Reason.OTHER_CLUSTER)).isPresent();
     }
 
     /** Whether the cluster requires a user, or has rejected the password or, in the v2 API, the watch. */
     public boolean needsLogin() {
-        return problem.filter(EtcdException::mayNeedLogin).isPresent();
+        return failure.filter(EtcdException::mayNeedLogin).isPresent();
     }
 
     /** Combines this watch status with the freshness of the key tree. */
@@ -72,7 +72,7 @@ public record ConnectionStatus(
             case RELOADING -> State.CATCHING_UP;
             case OUTDATED -> State.OUTDATED;
         };
-        return state == State.LIVE ? new ConnectionStatus(shown, endpoint, etcdIndex, since, problem) : this;
+        return state == State.LIVE ? new ConnectionStatus(shown, endpoint, etcdIndex, since, failure) : this;
     }
 
     /** The status after this update. */
@@ -85,15 +85,15 @@ public record ConnectionStatus(
                 new ConnectionStatus(
                         State.LIVE, Optional.of(live.endpoint()), live.etcdIndex(), Optional.empty(), Optional.empty());
             case WatchUpdate.Changed changed ->
-                new ConnectionStatus(state, endpoint, changed.event().node().modRevision(), since, problem);
-            case WatchUpdate.Reload reload -> new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, problem);
+                new ConnectionStatus(state, endpoint, changed.event().node().modRevision(), since, failure);
+            case WatchUpdate.Reload reload -> new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, failure);
             case WatchUpdate.Stale stale ->
                 new ConnectionStatus(
                         State.STALE,
                         endpoint,
                         etcdIndex,
                         Optional.of(since.orElse(stale.since())),
-                        Optional.of(stale.problem()));
+                        Optional.of(stale.failure()));
         };
     }
 }

@@ -212,7 +212,7 @@ public final class Keyspaces implements AutoCloseable {
                 }
                 case WatchUpdate.Stale stale -> {
                     isLive = false;
-                    if (stale.problem() instanceof RejectedException) {
+                    if (stale.failure() instanceof RejectedException) {
                         // The other API has its own users, and may accept this one.
                         report(api, Optional.empty());
                         startCounting(api.other(), this);

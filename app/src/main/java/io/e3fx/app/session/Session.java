@@ -13,7 +13,7 @@ import io.e3fx.app.session.members.EtcdWriteProbe;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.session.members.MemberFacts;
 import io.e3fx.app.session.members.MemberLocator;
-import io.e3fx.app.session.members.MemberPoll;
+import io.e3fx.app.session.members.MemberPollLoop;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
@@ -73,7 +73,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final ExecutorService executor;
     private final KeyAccess keys;
     private final WatchLoop watch;
-    private final MemberPoll poll;
+    private final MemberPollLoop poll;
     private final List<Runnable> loops;
     private final EtcdWriteProbe writeProbe;
     private final MemberProbes probes;
@@ -136,7 +136,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.probes =
                 new MemberProbes(access, new RequestLog(LoggedRequest.Origin.POLL, clock, requests), executor, clock);
         Consumer<ObservedCluster> probing = probes::refresh;
-        this.poll = new MemberPoll(
+        this.poll = new MemberPollLoop(
                 pollClient,
                 access,
                 watch,

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.awkward.Cell.Expected;
 import io.e3fx.app.awkward.Cell.Step;
 import io.e3fx.app.awkward.FlatKeys.Entry;
-import io.e3fx.app.keys.operations.CountDriver;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.ApiVersion;
@@ -22,6 +21,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.OnExisting;
@@ -112,13 +112,14 @@ final class WriteFeatures {
     private Step previewDeletion(String path) throws EtcdException, InterruptedException {
         OptionalLong revision = cell.session().revision();
         KeyNode node = read(Key.of(path));
-        int count = CountDriver.count(keys, node.key(), revision.orElseThrow());
+        Plan plan = Plan.deleting(List.of(node), revision).counted(keys);
+        int count = ReportedFailure.require(
+                        DeleteCount.Exact.class, plan.deleteCount().orElseThrow())
+                .keys();
         assertThat(count)
                 .as("the count in the confirmation")
                 .isEqualTo(cell.keys(path).size());
-        return task(
-                KeyTally.of(KeyTally.Effect.DELETE, count),
-                access -> new PlanRun(access, Plan.deleting(List.of(node), revision), LIMITS, cell.clock()));
+        return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
     }
 
     void move() {

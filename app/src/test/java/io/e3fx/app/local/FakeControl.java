@@ -100,7 +100,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public Optional<ClusterCommand.Receiver> orders() {
+    public Optional<ClusterCommand.Receiver> commandReceiver() {
         return Optional.empty();
     }
 

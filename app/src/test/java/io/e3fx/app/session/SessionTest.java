@@ -7,7 +7,7 @@ import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.members.MemberPoll;
+import io.e3fx.app.session.members.MemberPollLoop;
 import io.e3fx.app.session.members.TwinCheck;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -199,7 +199,7 @@ class SessionTest {
         }))) {
             WatchLoop watch =
                     new WatchLoop(other, Key.ROOT, new ClusterIdentity("/", kit.clock()), _ -> {}, kit.clock());
-            MemberPoll poll = new MemberPoll(
+            MemberPollLoop poll = new MemberPollLoop(
                     other,
                     access,
                     watch,

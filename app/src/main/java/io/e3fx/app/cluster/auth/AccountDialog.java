@@ -156,9 +156,9 @@ final class AccountDialog extends RequestDialog {
                 page.text(page.cluster()
                         .statusProperty()
                         .get()
-                        .problem()
+                        .failure()
                         .filter(EtcdException::mayNeedLogin)
-                        .map(problem -> problem.needsLogin() ? "problem.login" : "stale.denied.why")
+                        .map(failure -> failure.needsLogin() ? "problem.login" : "stale.denied.why")
                         .orElse("accounts.SIGN_IN.sentence"));
             case DISABLE, REMOVE_USER, SET_PASSWORD -> page.text("accounts." + kind + ".sentence", about);
             case ADD_USER, SET_ROLES, ADD_ROLE, GRANT -> "";
@@ -215,9 +215,9 @@ final class AccountDialog extends RequestDialog {
         }
     }
 
-    private String message(EtcdException problem) {
-        return kind == Action.SIGN_IN && problem.is(Reason.PERMISSION_DENIED)
+    private String message(EtcdException failure) {
+        return kind == Action.SIGN_IN && failure.is(Reason.PERMISSION_DENIED)
                 ? page.text("accounts.SIGN_IN.refused", name.getText().strip())
-                : page.context().failureMessages().apply(problem);
+                : page.context().failureMessages().apply(failure);
     }
 }

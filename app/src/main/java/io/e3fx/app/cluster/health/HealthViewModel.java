@@ -61,7 +61,7 @@ public final class HealthViewModel {
                         facts,
                         session.access().tls().flatMap(ConnectionSettings.Tls::clientCertificate),
                         cluster.upCount() > 0
-                                && status.problem()
+                                && status.failure()
                                         .filter(failure -> failure.is(Reason.NO_QUORUM))
                                         .isPresent(),
                         now)

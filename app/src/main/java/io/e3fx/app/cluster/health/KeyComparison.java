@@ -23,7 +23,7 @@ final class KeyComparison {
     }
 
     /** The result of reading from one member. */
-    record Read(ObservedMember member, Optional<Replica> replica, Optional<EtcdException> problem) {
+    record Read(ObservedMember member, Optional<Replica> replica, Optional<EtcdException> failure) {
         Optional<KeyNode> node() {
             return replica().flatMap(Replica::node);
         }

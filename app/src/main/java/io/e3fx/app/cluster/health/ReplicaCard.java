@@ -87,11 +87,11 @@ final class ReplicaCard extends VBox {
     }
 
     private String note(Read read) {
-        if (read.problem().isPresent()) {
-            EtcdException problem = read.problem().get();
-            return problem.is(Reason.UNREACHABLE)
+        if (read.failure().isPresent()) {
+            EtcdException failure = read.failure().get();
+            return failure.is(Reason.UNREACHABLE)
                     ? texts.get("replica.unreachable")
-                    : context.failureMessages().apply(problem);
+                    : context.failureMessages().apply(failure);
         }
         if (read.node().isEmpty()) {
             return texts.get("replica.missing");

@@ -50,10 +50,15 @@ final class MemberCardView extends VBox {
     private final Label etcdIndex = Nodes.label(NOTHING, "stat-value");
     private final Label latency = Nodes.label(NOTHING, "stat-value");
 
-    MemberCardView(String memberName, MemberMenu menu, Consumer<String> copyUrl, Texts texts, InstantSource clock) {
+    MemberCardView(
+            String memberName,
+            Consumer<MemberCommand> run,
+            Consumer<String> copyUrl,
+            Texts texts,
+            InstantSource clock) {
 
         this.memberName = memberName;
-        this.menu = menu;
+        this.menu = new MemberMenu(memberName, run, texts);
         this.texts = texts;
         this.clock = clock;
         getStyleClass().add("member-card");
@@ -65,21 +70,21 @@ final class MemberCardView extends VBox {
         start = Nodes.iconButton(
                 Icon.START,
                 texts.get("member.start", memberName),
-                () -> menu.run(MemberCommand.START),
+                () -> run.accept(MemberCommand.START),
                 Styles.SMALL,
                 Styles.SUCCESS);
         stop = Nodes.iconButton(
-                Icon.STOP, texts.get("member.stop", memberName), () -> menu.run(MemberCommand.STOP), Styles.SMALL);
+                Icon.STOP, texts.get("member.stop", memberName), () -> run.accept(MemberCommand.STOP), Styles.SMALL);
         kill = Nodes.iconButton(
                 Icon.KILL,
                 texts.get("member.kill", memberName),
-                () -> menu.run(MemberCommand.KILL),
+                () -> run.accept(MemberCommand.KILL),
                 Styles.SMALL,
                 Styles.DANGER);
         wipe = Nodes.button(
                 Icon.REFRESH,
                 texts.get("member.WIPE"),
-                () -> menu.run(MemberCommand.WIPE),
+                () -> run.accept(MemberCommand.WIPE),
                 Styles.SMALL,
                 Styles.DANGER);
         wipe.setTooltip(new Tooltip(texts.get("member.WIPE.remark")));
@@ -116,7 +121,7 @@ final class MemberCardView extends VBox {
                 _ -> {
                     // The Heal button disappears, and the focus would move to the next member's Stop button.
                     menu.requestFocus();
-                    menu.run(MemberCommand.HEAL);
+                    run.accept(MemberCommand.HEAL);
                 },
                 texts);
         getChildren().addAll(head, stats, failure, wipe, faults);

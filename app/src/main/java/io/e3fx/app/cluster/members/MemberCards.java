@@ -95,8 +95,7 @@ public final class MemberCards extends VBox implements AutoCloseable {
     }
 
     private MemberCardView card(String name) {
-        MemberMenu menu = new MemberMenu(
-                name, command -> runner.run(command, name, getScene().getWindow()), texts);
-        return new MemberCardView(name, menu, copyUrl, texts, clock);
+        return new MemberCardView(
+                name, command -> runner.run(command, name, getScene().getWindow()), copyUrl, texts, clock);
     }
 }

@@ -47,10 +47,6 @@ final class MemberMenu extends MenuButton {
         this.possible = possible;
     }
 
-    void run(MemberCommand command) {
-        run.accept(command);
-    }
-
     private void list() {
         getItems().setAll(possible.stream().map(this::item).toList());
         int log = possible.indexOf(MemberCommand.LOG);
@@ -66,7 +62,7 @@ final class MemberMenu extends MenuButton {
         words.setAccessibleText(title + ". " + note);
         MenuItem item = new MenuItem("", words);
         item.setId(command + "-" + member);
-        item.setOnAction(_ -> run(command));
+        item.setOnAction(_ -> run.accept(command));
         return item;
     }
 }

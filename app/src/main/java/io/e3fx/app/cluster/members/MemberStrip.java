@@ -120,11 +120,11 @@ public final class MemberStrip extends HBox implements AutoCloseable {
             return texts.get("members.leader", leader.get().name());
         }
         if (cluster.members().isEmpty()) {
-            if (cluster.problem().filter(failure -> failure.is(Reason.NOT_ETCD)).isPresent()) {
+            if (cluster.failure().filter(failure -> failure.is(Reason.NOT_ETCD)).isPresent()) {
                 return texts.get("members.failed");
             }
             return texts.get(
-                    cluster.problem().filter(EtcdException::needsLogin).isPresent()
+                    cluster.failure().filter(EtcdException::needsLogin).isPresent()
                             ? "members.login"
                             : "members.asking");
         }

@@ -65,7 +65,7 @@ record StorageTexts(Texts texts, FailureMessages problems) {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    String failure(EtcdException problem) {
-        return problem.is(EtcdException.Reason.COMPACTED) ? get("compacted") : get("failed", problems.apply(problem));
+    String failure(EtcdException failure) {
+        return failure.is(EtcdException.Reason.COMPACTED) ? get("compacted") : get("failed", problems.apply(failure));
     }
 }

@@ -63,7 +63,7 @@ final class StorageView extends BorderPane {
         boolean isScanning = state instanceof State.Scanning;
         scan.setText(texts.get(isScanning ? "cancel" : "scan"));
         Nodes.show(progress, isScanning);
-        problem.setText(state instanceof State.Failed failed ? texts.failure(failed.problem()) : "");
+        problem.setText(state instanceof State.Failed failed ? texts.failure(failed.failure()) : "");
         if (state instanceof State.Scanning(long keys, long knownKeys) && knownKeys > 0) {
             status.setText(texts.get("scanning", keys, knownKeys));
             progress.setProgress((double) keys / knownKeys);

@@ -22,7 +22,7 @@ final class StorageViewModel {
 
         record Scanning(long keys, long knownKeys) implements State {}
 
-        record Failed(EtcdException problem) implements State {}
+        record Failed(EtcdException failure) implements State {}
     }
 
     private final Source source;

@@ -187,12 +187,13 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public void pressed(TreeLine line, MouseEvent press) {
             list.requestFocus();
-            boolean isChosen = line.isNode() && model.selectionProperty().get().contains(line.key());
+            boolean isSelected =
+                    line.isNode() && model.selectionProperty().get().contains(line.key());
             if (press.isShiftDown()) {
                 model.selectLine(line.id(), KeyTreeViewModel.SelectMode.EXTEND);
             } else if (press.isShortcutDown()) {
                 model.selectLine(line.id(), KeyTreeViewModel.SelectMode.TOGGLE);
-            } else if (!isChosen) {
+            } else if (!isSelected) {
                 model.selectLine(line.id(), KeyTreeViewModel.SelectMode.ONLY);
             }
         }

@@ -28,7 +28,7 @@ public sealed interface EditState {
      */
     record Gone(Key key, Theirs.Removal how) implements EditState {}
 
-    record Unreadable(Key key, EtcdException problem) implements EditState {}
+    record Unreadable(Key key, EtcdException failure) implements EditState {}
 
     /**
      * The server's version of a key or directory is shown.
@@ -121,7 +121,7 @@ public sealed interface EditState {
         record Renewed() implements Note {}
 
         /** The save was definitely not applied. */
-        record Failed(EtcdException problem) implements Note {}
+        record Failed(EtcdException failure) implements Note {}
 
         /** A conflict that is shown as a failed save. */
         record GuardFailed(ConflictText text) implements Note {}
@@ -148,7 +148,7 @@ public sealed interface EditState {
         record NotFound(Key key) implements Input {}
 
         /** The key could not be read. */
-        record NotRead(Key key, EtcdException problem) implements Input {}
+        record NotRead(Key key, EtcdException failure) implements Input {}
 
         /** Editing begins. */
         record Begin() implements Input {}

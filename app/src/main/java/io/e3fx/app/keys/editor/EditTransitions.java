@@ -131,12 +131,12 @@ final class EditTransitions {
 
     private static EditState notRead(EditState state, Input.NotRead notRead) {
         return switch (state) {
-            case Loading _, Gone _, Unreadable _ -> new Unreadable(notRead.key(), notRead.problem());
+            case Loading _, Gone _, Unreadable _ -> new Unreadable(notRead.key(), notRead.failure());
             case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), SAME, new Note.Conflict());
             case Resolving resolving ->
                 new Editing(resolving.base(), resolving.draft(), SAME, new Note.Unknown(resolving.details()));
             case Viewing _
-            when notRead.problem() instanceof RejectedException -> new Unreadable(notRead.key(), notRead.problem());
+            when notRead.failure() instanceof RejectedException -> new Unreadable(notRead.key(), notRead.failure());
             case Nothing _, Viewing _, Editing _, Saving _ -> state;
         };
     }

@@ -223,7 +223,7 @@ final class EditorBanner {
                         texts.get("banner.renewed.title"),
                         texts.get("banner.renewed.sentence"),
                         small(texts.get("editor.save"), model::save, Styles.ACCENT));
-            case Note.Failed failed -> showFailure(failureMessages.apply(failed.problem()));
+            case Note.Failed failed -> showFailure(failureMessages.apply(failed.failure()));
             case Note.GuardFailed(var text) -> showFailure(text.in(texts));
             case Note.Unknown _ ->
                 banner.display(

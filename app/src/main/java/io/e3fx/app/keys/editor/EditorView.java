@@ -243,7 +243,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                 empty.display(
                         Icon.WARNING,
                         texts.get("editor.unreadable.title"),
-                        failureMessages.apply(unreadable.problem()),
+                        failureMessages.apply(unreadable.failure()),
                         Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
             case EditState.Loading _ -> empty.display(Icon.STARTING, texts.get("editor.loading"), "");
             default -> empty.display(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));

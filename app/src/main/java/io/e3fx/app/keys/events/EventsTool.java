@@ -11,14 +11,13 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
-import io.e3fx.client.v2.V2Names;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.v2.HiddenKeys;
 import java.util.List;
 import java.util.Optional;
 
@@ -145,7 +144,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
 
     @Override
     public void mark(Key path) {
-        if (cluster.session().has(Trait.HIDDEN_KEYS) && V2Names.isInHidden(path)) {
+        if (HiddenKeys.isUnwatched(cluster.access(), path)) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
             page.host().toast(page.text(isWatched(path) ? "watched.set" : "watched.removed", path.toString()));

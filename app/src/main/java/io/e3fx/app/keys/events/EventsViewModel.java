@@ -34,7 +34,7 @@ public final class EventsViewModel {
         /** The history of these revisions has been read. */
         record Read(KeyHistory.Coverage coverage) implements Past {}
 
-        record Failed(EtcdException problem) implements Past {}
+        record Failed(EtcdException failure) implements Past {}
     }
 
     /**

@@ -101,9 +101,9 @@ abstract class PastDialog<R> extends RequestDialog {
         fit();
     }
 
-    private void showProblem(EtcdException problem) {
+    private void showProblem(EtcdException failure) {
         Nodes.show(message, false);
-        showError(page.context().failureMessages().apply(problem));
+        showError(page.context().failureMessages().apply(failure));
         action().setDisable(true);
     }
 

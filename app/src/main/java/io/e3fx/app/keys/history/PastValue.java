@@ -22,7 +22,7 @@ sealed interface PastValue {
 
     record Missing(Key key) implements PastValue {}
 
-    record Failed(EtcdException problem) implements PastValue {}
+    record Failed(EtcdException failure) implements PastValue {}
 
     /** Reads exactly this key, and nothing below it. Blocks. */
     static PastValue read(KeyAccess keys, Key key) throws EtcdException, InterruptedException {

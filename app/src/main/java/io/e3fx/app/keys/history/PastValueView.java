@@ -45,10 +45,10 @@ final class PastValueView extends StackPane implements AutoCloseable {
     }
 
     /** Why a value could not be read. */
-    static String messageText(Page page, EtcdException problem) {
-        return problem.is(Reason.COMPACTED)
+    static String messageText(Page page, EtcdException failure) {
+        return failure.is(Reason.COMPACTED)
                 ? page.text("past.compacted")
-                : page.context().failureMessages().apply(problem);
+                : page.context().failureMessages().apply(failure);
     }
 
     void show(PastValue state) {
@@ -59,8 +59,8 @@ final class PastValueView extends StackPane implements AutoCloseable {
             case PastValue.Loading _ -> message.display(Icon.STARTING, page.text("tree.loading"), "");
             case PastValue.Missing(var key) ->
                 message.display(Icon.INFO, page.text("past.value.missing"), key.toString());
-            case PastValue.Failed(var problem) ->
-                message.display(Icon.WARNING, page.text("past.value.failed"), messageText(page, problem));
+            case PastValue.Failed(var failure) ->
+                message.display(Icon.WARNING, page.text("past.value.failed"), messageText(page, failure));
             case PastValue.Found(KeyNode node)
             when node.isDirectory() ->
                 message.display(

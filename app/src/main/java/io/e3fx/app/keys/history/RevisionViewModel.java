@@ -38,7 +38,7 @@ final class RevisionViewModel implements AutoCloseable {
 
         record Future(long revision, long currentRevision) implements State {}
 
-        record Failed(long revision, EtcdException problem) implements State {}
+        record Failed(long revision, EtcdException failure) implements State {}
     }
 
     /** Stepping through many revisions must not list the open directories at each one. */

@@ -168,7 +168,7 @@ final class ExportDialog extends RequestDialog {
                 }
                 fit();
             }
-            case State.ReadFailed(EtcdException problem) -> fail(message(problem));
+            case State.ReadFailed(EtcdException failure) -> fail(message(failure));
             case State.DiskFailed(String details) -> fail(texts.get("export.spoolFailed", details));
         }
     }
@@ -190,10 +190,10 @@ final class ExportDialog extends RequestDialog {
         action().setDisable(true);
     }
 
-    private String message(EtcdException problem) {
-        return problem.is(EtcdException.Reason.COMPACTED)
+    private String message(EtcdException failure) {
+        return failure.is(EtcdException.Reason.COMPACTED)
                 ? texts.get("export.compacted")
-                : context.failureMessages().apply(problem);
+                : context.failureMessages().apply(failure);
     }
 
     private StringConverter<FileFormat> names() {

@@ -37,7 +37,7 @@ public final class ExportViewModel implements AutoCloseable {
         record Preparing() implements State {}
 
         /** The keys could not be read, or their revision was compacted meanwhile. */
-        record ReadFailed(EtcdException problem) implements State {}
+        record ReadFailed(EtcdException failure) implements State {}
 
         /** The temporary file could not be used. */
         record DiskFailed(String details) implements State {}

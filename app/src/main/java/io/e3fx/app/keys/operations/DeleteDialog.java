@@ -6,17 +6,16 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.Guard;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
-import io.e3fx.keyspace.task.KeyTally;
-import io.e3fx.keyspace.task.KeyTally.Effect;
 import java.util.List;
 import java.util.OptionalLong;
 import javafx.scene.control.Label;
@@ -33,17 +32,8 @@ final class DeleteDialog extends RequestDialog {
         /** The current v3 revision; absent for v2. Blocks. */
         OptionalLong revision() throws EtcdException, InterruptedException;
 
-        /** Deletes the nodes as a task. Keys written to a directory after the given revision are kept. */
-        void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted);
-    }
-
-    /** The result of counting the contents of the directories. */
-    private sealed interface Counted {
-        record Exact(int keys, int directories, boolean isUndoable) implements Counted {}
-
-        record AtLeast(int nodes) implements Counted {}
-
-        record Failed(String message) implements Counted {}
+        /** Runs the confirmed plan as a task. */
+        void deleteAll(Plan plan);
     }
 
     private static final int MAX_LISTED = 6;
@@ -55,7 +45,7 @@ final class DeleteDialog extends RequestDialog {
     private final Label message = Nodes.paragraph("", "dialog-sentence");
     private final Latest counting;
     private OptionalLong revision = OptionalLong.empty();
-    private KeyTally tally;
+    private Plan plan;
 
     /** Asks whether to delete the given keys, if still unchanged, and the given directories recursively. */
     DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
@@ -70,7 +60,7 @@ final class DeleteDialog extends RequestDialog {
         this.context = context;
         this.actions = actions;
         counting = new Latest(context.background());
-        tally = Plan.deleting(nodes, revision).tally();
+        plan = Plan.deleting(nodes, revision);
         markDestructive();
         nodes.stream().limit(MAX_LISTED).map(node -> node.key().toString()).forEach(this::addPath);
         if (nodes.size() > MAX_LISTED) {
@@ -93,12 +83,11 @@ final class DeleteDialog extends RequestDialog {
     protected void send() {
         if (!isOneKey()) {
             close();
-            actions.deleteAll(nodes, revision, tally);
+            actions.deleteAll(plan);
             return;
         }
         action().setDisable(true);
-        KeyNode key = nodes.getFirst();
-        Write removal = new Write.Delete(key.key(), Guard.modRevision(key.modRevision()));
+        Write removal = plan.deletes().getFirst();
         context.background().run(() -> access.write(removal), this::showResult);
     }
 
@@ -130,56 +119,36 @@ final class DeleteDialog extends RequestDialog {
 
     private void countAt(OptionalLong current) {
         revision = current;
+        plan = Plan.deleting(nodes, revision);
+        Plan uncounted = plan;
         counting.request(
-                () -> counted(current.orElse(Long.MAX_VALUE)),
+                () -> uncounted.counted(access),
                 this::showCount,
-                failure -> showCount(new Counted.Failed(
-                        Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure))));
+                failure -> showMessage(
+                        Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure),
+                        false));
     }
 
-    private void showCount(Counted counted) {
-        if (counted instanceof Counted.Exact whole && whole.keys() > 0) {
-            tally = KeyTally.of(Effect.DELETE, whole.keys());
-        }
-        message.setText(describe(counted));
-        action().setDisable(counted instanceof Counted.Failed && revision.isPresent());
+    private void showCount(Plan counted) {
+        plan = counted;
+        DeleteCount count = plan.deleteCount().orElseThrow();
+        showMessage(describe(count), !(count instanceof DeleteCount.PartlyUnreadable));
+    }
+
+    private void showMessage(String text, boolean isCounted) {
+        message.setText(text);
+        action().setDisable(!isCounted && revision.isPresent());
         fit();
     }
 
-    private String uncounted(EtcdException problem) {
-        return context.texts().get("delete.uncounted", context.failureMessages().apply(problem));
+    private String uncounted(EtcdException failure) {
+        return context.texts().get("delete.uncounted", context.failureMessages().apply(failure));
     }
 
-    private Counted counted(long maxRevision) throws EtcdException, InterruptedException {
-        int keys = 0;
-        int directories = 0;
-        boolean isUndoable = true;
-        for (KeyNode node : nodes) {
-            if (!node.isDirectory()) {
-                keys++;
-                continue;
-            }
-            switch (DirectoryCount.of(access, node.key(), maxRevision)) {
-                case DirectoryCount.Exact exact -> {
-                    keys += exact.keys();
-                    directories += exact.subdirectories();
-                    isUndoable &= exact.isUndoable();
-                }
-                case DirectoryCount.AtLeast(int entries) -> {
-                    return new Counted.AtLeast(keys + directories + entries);
-                }
-                case DirectoryCount.PartlyUnreadable(KeyRange first) -> {
-                    return new Counted.Failed(context.texts().get("delete.unreadable", node.key(), first));
-                }
-            }
-        }
-        return new Counted.Exact(keys, directories, isUndoable);
-    }
-
-    private String describe(Counted counted) {
+    private String describe(DeleteCount count) {
         Texts texts = context.texts();
-        return switch (counted) {
-            case Counted.Exact(int keys, int directories, boolean isUndoable) -> {
+        return switch (count) {
+            case DeleteCount.Exact(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
                 // A directory that is too large to undo is also too large to delete key by key.
                 boolean isAllOrNothing = revision.isPresent() && !isUndoable;
@@ -190,9 +159,10 @@ final class DeleteDialog extends RequestDialog {
                                 directories),
                         texts.get(isUndoable ? "delete.undoable" : "delete.final"));
             }
-            case Counted.AtLeast(int seen) ->
+            case DeleteCount.AtLeast(int seen) ->
                 texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
-            case Counted.Failed(String reason) -> reason;
+            case DeleteCount.PartlyUnreadable(Key directory, KeyRange first) ->
+                texts.get("delete.unreadable", directory, first);
         };
     }
 

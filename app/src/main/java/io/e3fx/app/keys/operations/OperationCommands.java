@@ -148,13 +148,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     }
 
                     @Override
-                    public void deleteAll(List<KeyNode> all, OptionalLong revision, KeyTally counted) {
-                        Key first = all.getFirst().key();
+                    public void deleteAll(Plan plan) {
+                        Key first = nodes.getFirst().key();
                         run(
-                                new TaskLabel(Activity.DELETE, all.size() == 1 ? first.toString() : first + ", \u2026"),
-                                counted,
-                                together ->
-                                        new PlanRun(together, Plan.deleting(all, revision), LIMITS, context.clock()),
+                                new TaskLabel(
+                                        Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
+                                plan,
                                 () -> cluster.keys().reveal(first.parent()));
                     }
                 })

@@ -74,7 +74,7 @@ public sealed interface ConnectionFinding {
     record MembersElsewhere(List<Elsewhere> members) implements ConnectionFinding {}
 
     /** Any other request failure. */
-    record Other(EtcdException problem) implements ConnectionFinding {}
+    record Other(EtcdException failure) implements ConnectionFinding {}
 
     /**
      * A member that is unreachable at its advertised URL.

@@ -40,9 +40,9 @@ public final class Polling {
             loop.run();
             return true;
         } catch (RuntimeException defect) {
-            EtcdException problem = report(defect);
+            EtcdException failure = report(defect);
             try {
-                failed.accept(problem);
+                failed.accept(failure);
             } catch (RuntimeException another) {
                 var _ = report(another);
             }

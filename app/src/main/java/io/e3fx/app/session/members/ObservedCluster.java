@@ -14,9 +14,9 @@ import java.util.Set;
  * The state of all members after one poll. Immutable.
  *
  * @param members sorted by name; members partitioned from the leader are marked as isolated
- * @param problem why the member list could not be read, in which case the previous list is used
+ * @param failure why the member list could not be read, in which case the previous list is used
  */
-public record ObservedCluster(List<ObservedMember> members, Optional<EtcdException> problem) {
+public record ObservedCluster(List<ObservedMember> members, Optional<EtcdException> failure) {
 
     /** The view before the first round. */
     public static final ObservedCluster NOTHING = new ObservedCluster(List.of(), Optional.empty());
@@ -116,7 +116,7 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                                         ? member.with(ObservedState.ISOLATED)
                                         : member)
                         .toList(),
-                problem);
+                failure);
     }
 
     /** The member at this endpoint; absent when none is known there. */

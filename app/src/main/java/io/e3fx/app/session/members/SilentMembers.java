@@ -98,7 +98,7 @@ final class SilentMembers {
         OptionalLong none = OptionalLong.empty();
         return new ObservedMember(
                 member.id(),
-                MemberPoll.name(member),
+                MemberPollLoop.name(member),
                 location.address().map(Endpoint::uri),
                 observedState,
                 none,

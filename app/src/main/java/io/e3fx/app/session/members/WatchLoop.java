@@ -75,20 +75,20 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         try {
             while (!closed) {
                 wasOpen = false;
-                EtcdException problem = watchOnce();
+                EtcdException failure = watchOnce();
                 restarts.drainPermits();
                 if (closed) {
                     return;
                 }
-                wasDown |= !wasOpen && problem.is(Reason.UNREACHABLE);
-                isSuspended = problem.mayNeedLogin();
+                wasDown |= !wasOpen && failure.is(Reason.UNREACHABLE);
+                isSuspended = failure.mayNeedLogin();
                 pause = wasOpen ? FIRST_PAUSE : longer(pause);
-                Optional<Reason> kind = Optional.of(problem.reason());
+                Optional<Reason> kind = Optional.of(failure.reason());
                 if (wasOpen || isSuspended || !reported.equals(kind)) {
-                    sink.accept(new WatchUpdate.Stale(problem, clock.instant()));
+                    sink.accept(new WatchUpdate.Stale(failure, clock.instant()));
                     reported = kind.filter(_ -> !isSuspended);
                 }
-                if (problem.is(Reason.ROLLED_BACK)) {
+                if (failure.is(Reason.ROLLED_BACK)) {
                     return;
                 }
                 if (isSuspended) {
@@ -176,16 +176,16 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private EtcdException watchOnce() throws InterruptedException {
         try {
             return watch(client.confirm());
-        } catch (EtcdException problem) {
-            if (problem.is(Reason.OTHER_CLUSTER)) {
+        } catch (EtcdException failure) {
+            if (failure.is(Reason.OTHER_CLUSTER)) {
                 return cluster.retireIfRolledBack()
                         .<EtcdException>map(RolledBackException::new)
-                        .orElse(problem);
+                        .orElse(failure);
             }
             // Without a quorum, etcd may let a linearizable read time out instead of rejecting it.
-            return isLeaderless && problem.is(Reason.UNREACHABLE)
-                    ? new ClientException(Reason.NO_QUORUM, problem.details())
-                    : problem;
+            return isLeaderless && failure.is(Reason.UNREACHABLE)
+                    ? new ClientException(Reason.NO_QUORUM, failure.details())
+                    : failure;
         } finally {
             current = null;
         }

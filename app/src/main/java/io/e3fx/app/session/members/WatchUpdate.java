@@ -24,6 +24,6 @@ public sealed interface WatchUpdate {
     /** All changes up to this index were delivered, and later ones arrive as they happen. */
     record Live(Endpoint endpoint, long etcdIndex) implements WatchUpdate {}
 
-    /** The watch has ended. It is retried, unless the problem is a rollback or {@link EtcdException#mayNeedLogin}. */
-    record Stale(EtcdException problem, Instant since) implements WatchUpdate {}
+    /** The watch has ended. It is retried, unless the failure is a rollback or {@link EtcdException#mayNeedLogin}. */
+    record Stale(EtcdException failure, Instant since) implements WatchUpdate {}
 }

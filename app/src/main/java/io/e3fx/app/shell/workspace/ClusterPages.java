@@ -148,7 +148,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         Workspace page = new Workspace(cluster, counts, settingsStore, own, host);
         pages.put(access.api(), page);
         cluster.statusProperty()
-                .map(ConnectionStatus::problem)
+                .map(ConnectionStatus::failure)
                 .subscribe((_, _) -> context.background().mailbox().post(this::leaveDisabledV2));
         return page;
     }
@@ -171,7 +171,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private void leaveDisabledV2() {
         ConnectionStatus status = shown().cluster().statusProperty().get();
         boolean isDisabled = status.endpoint().isEmpty()
-                && status.problem().orElse(null) instanceof UnexpectedReplyException notEtcd
+                && status.failure().orElse(null) instanceof UnexpectedReplyException notEtcd
                 && notEtcd.httpStatus() == NOT_FOUND;
         if (!isClosed && isDisabled && pages.keySet().equals(Set.of(ApiVersion.V2))) {
             renew(access().with(ApiVersion.V3));

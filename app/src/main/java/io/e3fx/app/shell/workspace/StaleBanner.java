@@ -86,15 +86,15 @@ final class StaleBanner {
             banner.hide();
             return;
         }
-        Optional<EtcdException> problem = now.problem();
+        Optional<EtcdException> failure = now.failure();
         boolean isOther = now.isDifferentCluster();
         String message = tunnel.flatMap(SshTunnel::failure)
-                .map(failure -> failure.describe(context.texts()::get))
-                .or(() -> problem.map(context.failureMessages()))
+                .map(ssh -> ssh.describe(context.texts()::get))
+                .or(() -> failure.map(context.failureMessages()))
                 .orElse("");
         if (members.isStopped()) {
             warn("stale.stopped", isOther ? message : "", start);
-        } else if (problem.filter(EtcdException::needsLogin).isPresent()) {
+        } else if (failure.filter(EtcdException::needsLogin).isPresent()) {
             warn("stale.login", message, signIn);
         } else if (now.needsLogin()) {
             Texts texts = context.texts();

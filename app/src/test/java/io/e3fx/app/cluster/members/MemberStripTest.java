@@ -90,7 +90,7 @@ class MemberStripTest {
         all.forEach(node -> node.getStyleClass().subscribe(changes::incrementAndGet));
         ObservedCluster same = model.clusterProperty().get();
 
-        robot.interact(() -> model.accept(List.of(new ObservedCluster(same.members(), same.problem()))));
+        robot.interact(() -> model.accept(List.of(new ObservedCluster(same.members(), same.failure()))));
         robot.interact(view::tick);
 
         assertThat(all).hasSizeGreaterThan(20);

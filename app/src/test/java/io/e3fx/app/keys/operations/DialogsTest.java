@@ -17,8 +17,13 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
-import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.plan.FileImportPlanner;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Planner;
+import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.testkit.TestKit;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +37,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
@@ -135,6 +141,28 @@ class DialogsTest {
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 2 keys");
     }
 
+    @Test
+    void importStartsNothingIfAllFilesAreSkipped(FxRobot robot, @TempDir Path folder) throws Exception {
+        Path binary = Files.write(folder.resolve("logo.png"), new byte[] {(byte) 0xff, 0});
+        FileImportPlanner files = new FileImportPlanner(List.of(binary), OperationLimits.defaults());
+        Planner planner = new Planner(keys, OperationLimits.defaults(), kit.clock());
+        List<Plan> started = new ArrayList<>();
+        robot.interact(() -> new TransferDialog(
+                        stage,
+                        new TransferDialog.Request(TaskLabel.Activity.FILES, files.names(), Key.of("/d"), true),
+                        keys.access(),
+                        _ -> true,
+                        (transfer, progress) -> planner.plan(transfer, files.read(transfer, progress)),
+                        context,
+                        started::add)
+                .show());
+        Button action = robot.lookup("#dialog-action").queryButton();
+        assertThat(action.getText()).isEqualTo("No changes");
+        robot.clickOn(action);
+        assertThat(robot.lookup("#transfer-place").tryQuery()).isEmpty();
+        assertThat(started).isEmpty();
+    }
+
     private record Nothing(OptionalLong current) implements DeleteDialog.Actions {
         Nothing() {
             this(OptionalLong.empty());
@@ -149,6 +177,6 @@ class DialogsTest {
         }
 
         @Override
-        public void deleteAll(List<KeyNode> nodes, OptionalLong revision, KeyTally counted) {}
+        public void deleteAll(Plan plan) {}
     }
 }

@@ -108,7 +108,7 @@ class RollbackDetectionTest {
         assertThat(updates.getLast())
                 .isInstanceOfSatisfying(
                         WatchUpdate.Stale.class,
-                        stale -> assertThat(stale.problem())
+                        stale -> assertThat(stale.failure())
                                 .isEqualTo(new RolledBackException(new ClusterIdentity.Rollback(from, to))));
     }
 }

@@ -125,7 +125,7 @@ class WatchLoopTest {
         assertThat(next())
                 .isInstanceOfSatisfying(
                         WatchUpdate.Stale.class,
-                        stale -> assertThat(stale.problem().reason()).isEqualTo(Reason.NO_QUORUM));
+                        stale -> assertThat(stale.failure().reason()).isEqualTo(Reason.NO_QUORUM));
         assertThat(next()).isInstanceOf(WatchUpdate.Live.class);
     }
 
@@ -135,7 +135,7 @@ class WatchLoopTest {
         etcdIndex.set(4);
         loop.restart();
         assertThat(next()).isInstanceOf(WatchUpdate.Stale.class);
-        assertThat(((WatchUpdate.Stale) next()).problem()).isEqualTo(new RolledBackException(new Rollback(10, 4)));
+        assertThat(((WatchUpdate.Stale) next()).failure()).isEqualTo(new RolledBackException(new Rollback(10, 4)));
     }
 
     private Map<Endpoint, ObservedState> seen(ObservedState observedState) {

@@ -1,6 +1,8 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
@@ -14,6 +16,7 @@ import io.e3fx.keyspace.task.KeyTally.Effect;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param tree the keys to put; a move deletes each source together with its put
  * @param deletes the guarded deletes of keys and prefixes that follow the puts
+ * @param deleteCount absent until the plan is {@linkplain #counted counted}
  * @param readAt when the sources were read, for computing remaining TTLs
  * @param liveLeases the leases of a snapshot's keys that exist at the target
  */
@@ -31,6 +35,7 @@ public record Plan(
         Transfer.Kind kind,
         PlanTree tree,
         List<Write> deletes,
+        Optional<DeleteCount> deleteCount,
         OnExisting onExisting,
         Instant readAt,
         Set<Long> liveLeases,
@@ -55,7 +60,15 @@ public record Plan(
         PlanTree tree = new PlanTree(keys.stream()
                 .map(key -> new PlanItem(key, key.key(), TargetState.FREE))
                 .toList());
-        return new Plan(Transfer.Kind.RESTORE, tree, List.of(), OnExisting.SKIP, now, Set.of(), Unreadable.NONE);
+        return new Plan(
+                Transfer.Kind.RESTORE,
+                tree,
+                List.of(),
+                Optional.empty(),
+                OnExisting.SKIP,
+                now,
+                Set.of(),
+                Unreadable.NONE);
     }
 
     /**
@@ -68,6 +81,7 @@ public record Plan(
                 Transfer.Kind.COPY,
                 new PlanTree(List.of()),
                 deletions(rows, revision),
+                Optional.empty(),
                 OnExisting.SKIP,
                 Instant.EPOCH,
                 Set.of(),
@@ -78,8 +92,14 @@ public record Plan(
         return rows.stream().map(row -> PlanTree.deletion(row, revision)).toList();
     }
 
+    /** Counts the keys that the deletes would remove, for the confirmation. Blocks. */
+    public Plan counted(KeyAccess keys) throws EtcdException, InterruptedException {
+        Optional<DeleteCount> count = Optional.of(DeleteCount.of(keys, deletes));
+        return new Plan(kind, tree, deletes, count, onExisting, readAt, liveLeases, unreadable);
+    }
+
     public Plan with(OnExisting policy) {
-        return new Plan(kind, tree, deletes, policy, readAt, liveLeases, unreadable);
+        return new Plan(kind, tree, deletes, deleteCount, policy, readAt, liveLeases, unreadable);
     }
 
     Plan withUnreadableTargets(List<KeyRange> ranges) {
@@ -87,6 +107,7 @@ public record Plan(
                 kind,
                 tree,
                 deletes,
+                deleteCount,
                 onExisting,
                 readAt,
                 liveLeases,
@@ -99,6 +120,7 @@ public record Plan(
                 kind,
                 tree.only(targets),
                 deletions(deleted, OptionalLong.empty()),
+                Optional.empty(),
                 OnExisting.OVERWRITE,
                 readAt,
                 liveLeases,
@@ -129,8 +151,10 @@ public record Plan(
         KeyTally keys = kind == Transfer.Kind.MOVE
                 ? KeyTally.of(Effect.MOVE, created + updated).and(KeyTally.of(Effect.REPLACE, updated))
                 : KeyTally.of(Effect.CREATE, created).and(KeyTally.of(Effect.UPDATE, updated));
-        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE)))
-                .and(KeyTally.of(deletes, Map.of()));
+        KeyTally deleted = deleteCount.orElse(null) instanceof DeleteCount.Exact exact && exact.keys() > 0
+                ? KeyTally.of(Effect.DELETE, exact.keys())
+                : KeyTally.of(deletes, Map.of());
+        return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).and(deleted);
     }
 
     /** Counts the keys whose lease does not exist at the destination, so that they get a TTL that no client renews. */

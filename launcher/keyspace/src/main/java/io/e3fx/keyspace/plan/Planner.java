@@ -9,7 +9,6 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
-import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -21,6 +20,7 @@ import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -133,7 +133,8 @@ public final class Planner {
                 sources.stream().anyMatch(Subtree::omitsHiddenKeys),
                 wanted.skippedFiles());
         Set<Long> leases = transfer.kind() == Transfer.Kind.FROM_SNAPSHOT ? liveLeases(tree) : Set.of();
-        return new Plan(transfer.kind(), tree, List.of(), OnExisting.SKIP, readAt, leases, unreadable);
+        return new Plan(
+                transfer.kind(), tree, List.of(), Optional.empty(), OnExisting.SKIP, readAt, leases, unreadable);
     }
 
     private static boolean isCopied(KeyNode source, KeyNode target, Transfer.Kind kind) {
@@ -179,14 +180,8 @@ public final class Planner {
             throws EtcdException, InterruptedException {
         Subtree wanted = read(source, route.source(), bounds, _ -> {});
         Predicate<Key> mayOmit = key -> route.mayComeFrom(key, wanted.unreadable())
-                || (wanted.omitsHiddenKeys() && isHiddenBelow(route.target(), key));
+                || (wanted.omitsHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
         return compare(new Transfer(kind, List.of(route)), wanted, mayOmit, Losses.NONE, scope);
-    }
-
-    /** Whether a v2 listing of the directory would omit the key. */
-    private static boolean isHiddenBelow(Key directory, Key key) {
-        return !key.bytes().equals(directory.bytes())
-                && (V2Names.isHidden(key) || isHiddenBelow(directory, key.parent()));
     }
 
     /** Compares paths of a snapshot with the same paths in this keyspace. */

@@ -18,11 +18,12 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
-import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
 import io.e3fx.keyspace.v2.DirectoryCapture;
+import io.e3fx.keyspace.v2.HiddenKeys;
+import io.e3fx.keyspace.v2.RawWrites;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,6 @@ import java.util.regex.Pattern;
  * they can be restored: in v3 from the revision before the delete, in v2 before it is sent. Thread-safe.
  */
 public final class JournaledKeys implements KeyAccess {
-
-    private static final String KEYS = "/v2/keys";
 
     /** The revision in the header of a v3 response. */
     private static final Pattern REVISION = Pattern.compile("\"revision\":\"(\\d{1,18})\"");
@@ -188,18 +187,16 @@ public final class JournaledKeys implements KeyAccess {
         } catch (EtcdException | InterruptedException failure) {
             boolean isUnknown =
                     !(failure instanceof EtcdException known) || known.is(EtcdException.Reason.OUTCOME_UNKNOWN);
-            if (isUnknown && isV2Write(request)) {
-                recordRequest(List.of(Change.unknown(
-                        request.method().equals("DELETE") ? Action.DELETE : Action.SET,
-                        Key.of(request.path().substring(KEYS.length())),
-                        clock.instant())));
+            if (isUnknown && RawWrites.isV2Write(request)) {
+                recordRequest(
+                        List.of(Change.unknown(RawWrites.action(request), RawWrites.key(request), clock.instant())));
             }
             throw failure;
         }
     }
 
     private void recordReply(RawRequest request, RawReply reply) {
-        if (isV2Write(request)) {
+        if (RawWrites.isV2Write(request)) {
             V2Client.event(reply).ifPresent(this::recordV2);
         } else if (isWrittenByV3(request, reply)) {
             Matcher header = REVISION.matcher(reply.body());
@@ -212,10 +209,6 @@ public final class JournaledKeys implements KeyAccess {
                         .ifPresent(changed -> recordRequest(changes(changed, revision)));
             }
         }
-    }
-
-    private static boolean isV2Write(RawRequest request) {
-        return !request.isRead() && request.path().startsWith(KEYS);
     }
 
     /** A transaction may write nothing, and then reports the revision of somebody else's change. */
@@ -324,14 +317,13 @@ public final class JournaledKeys implements KeyAccess {
         }
 
         private void noteOwn(Write write, Event event) {
-            boolean hasRevisions = revisions().isPresent();
-            if (hasRevisions) {
+            if (revisions().isPresent()) {
                 own.noteAll(event.node().modRevision(), entry.label().activity());
             } else {
                 own.note(event, entry.label().activity());
             }
             if (write instanceof Write.SetTtl
-                    || (!hasRevisions && V2Names.isInHidden(event.node().key()))) {
+                    || HiddenKeys.isUnwatched(keys, event.node().key())) {
                 silent.accept(event);
             }
         }

@@ -1,4 +1,4 @@
-package io.e3fx.app.keys.operations;
+package io.e3fx.keyspace.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,12 +8,15 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.kv.Write;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class DirectoryCountTest {
+class DeleteCountTest {
     @AutoClose
     private final TestKit kit = new TestKit();
 
@@ -29,12 +32,14 @@ class DirectoryCountTest {
                 .with(ApiVersion.V3)
                 .as(user, Accounts.UNKNOWN);
         try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
-            assertThat(DirectoryCount.of(session.keys(), Key.of("/d"), Long.MAX_VALUE))
+            assertThat(DeleteCount.of(
+                            session.keys(), List.of(new Write.DeletePrefix(Key.of("/d"), OptionalLong.empty()))))
                     .isInstanceOfSatisfying(
-                            DirectoryCount.PartlyUnreadable.class,
+                            DeleteCount.PartlyUnreadable.class,
                             count -> assertThat(count.first()).hasToString("[/d/, /d/own/)"));
-            assertThat(DirectoryCount.of(session.keys(), Key.of("/d/own"), Long.MAX_VALUE))
-                    .isEqualTo(new DirectoryCount.Exact(1, 0, true));
+            assertThat(DeleteCount.of(
+                            session.keys(), List.of(new Write.DeletePrefix(Key.of("/d/own"), OptionalLong.empty()))))
+                    .isEqualTo(new DeleteCount.Exact(1, 0, true));
         }
     }
 }

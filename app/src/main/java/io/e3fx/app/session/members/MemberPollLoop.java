@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Polls the member list and each member's role and indexes. Runs on its own thread and queries the members
  * concurrently.
  */
-public final class MemberPoll implements Runnable {
+public final class MemberPollLoop implements Runnable {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -66,7 +66,7 @@ public final class MemberPoll implements Runnable {
      * @param sink receives the state of the members
      * @param found receives the usable endpoints, configured ones first, with the state of the member at each
      */
-    public MemberPoll(
+    public MemberPollLoop(
             ClusterClient client,
             ConnectionSettings access,
             WatchLoop watch,
@@ -135,11 +135,11 @@ public final class MemberPoll implements Runnable {
     }
 
     private ObservedCluster poll() throws InterruptedException {
-        Optional<EtcdException> problem = Optional.empty();
+        Optional<EtcdException> listFailure = Optional.empty();
         try {
             known = client.members().value();
         } catch (EtcdException failure) {
-            problem = Optional.of(failure);
+            listFailure = Optional.of(failure);
             if (failure.needsLogin()) {
                 // Nothing can be learned about the members, so they are not shown as down.
                 known = List.of();
@@ -154,8 +154,8 @@ public final class MemberPoll implements Runnable {
                 executor,
                 round.locations().stream().filter(not(silent::contains)).toList(),
                 this::responding));
-        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, problem), round));
-        ObservedCluster view = new ObservedCluster(members, problem);
+        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round));
+        ObservedCluster view = new ObservedCluster(members, listFailure);
         found.accept(observedStates(view, round));
         return view;
     }

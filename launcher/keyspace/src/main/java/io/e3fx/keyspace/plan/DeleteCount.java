@@ -1,29 +1,52 @@
-package io.e3fx.app.keys.operations;
+package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.v2.V2Destination;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** The number of keys that a directory delete removes, for the confirmation. Immutable. */
-sealed interface DirectoryCount {
+/** The number of keys that the deletes of a plan remove, for the confirmation. Immutable. */
+public sealed interface DeleteCount {
 
-    record Exact(int keys, int subdirectories, boolean isUndoable) implements DirectoryCount {}
+    record Exact(int keys, int subdirectories, boolean isUndoable) implements DeleteCount {}
 
     /** A lower bound on the number of keys and subdirectories. */
-    record AtLeast(int entries) implements DirectoryCount {}
+    record AtLeast(int entries) implements DeleteCount {}
 
     /** etcd rejects a range as a whole if the user may not read a part of it. */
-    record PartlyUnreadable(KeyRange first) implements DirectoryCount {}
+    record PartlyUnreadable(Key directory, KeyRange first) implements DeleteCount {}
+
+    /** Blocks. Stops at the first directory that cannot be counted exactly. */
+    static DeleteCount of(KeyAccess access, List<Write> deletes) throws EtcdException, InterruptedException {
+        int keys = 0;
+        int directories = 0;
+        boolean isUndoable = true;
+        for (Write delete : deletes) {
+            DeleteCount count = delete instanceof Write.DeletePrefix(Key directory, OptionalLong maxRevision)
+                    ? of(access, directory, maxRevision.orElse(Long.MAX_VALUE))
+                    : new Exact(1, 0, true);
+            if (!(count instanceof Exact exact)) {
+                return count instanceof AtLeast(int entries) ? new AtLeast(keys + directories + entries) : count;
+            }
+            keys += exact.keys();
+            directories += exact.subdirectories();
+            isUndoable &= exact.isUndoable();
+        }
+        return new Exact(keys, directories, isUndoable);
+    }
 
     /** Counts a directory. If it is small enough to undo, keys written after the revision are excluded. Blocks. */
-    static DirectoryCount of(KeyAccess keys, Key directory, long maxRevision)
+    private static DeleteCount of(KeyAccess keys, Key directory, long maxRevision)
             throws EtcdException, InterruptedException {
         Subtree.Bounds undoable = JournalLimits.defaults().captured();
         Optional<Revisions> revisions = keys.revisions();
@@ -41,12 +64,13 @@ sealed interface DirectoryCount {
                 .filter(range -> !range.contains(directory))
                 .findFirst();
         if (unreadable.isPresent()) {
-            return new PartlyUnreadable(unreadable.get());
+            return new PartlyUnreadable(directory, unreadable.get());
         }
+        List<KeyNode> unchanged = subtree.nodes().stream()
+                .filter(node -> node.modRevision() <= maxRevision)
+                .toList();
         return new Exact(
-                (int) subtree.nodes().stream()
-                        .filter(key -> !key.isDirectory() && key.modRevision() <= maxRevision)
-                        .count(),
+                new Subtree(unchanged).keyCount(),
                 subtree.directoryCount() - 1,
                 revisions.isPresent()
                         || (subtree.nodes().size() <= undoable.maxNodes()

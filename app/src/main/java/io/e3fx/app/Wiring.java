@@ -58,7 +58,7 @@ public final class Wiring {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new FailureMessages(texts::get),
+                new FailureMessages(texts),
                 environment,
                 new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
                 choices);

@@ -29,7 +29,7 @@ public record PageContext(
     /** Returns a copy that uses a {@linkplain Texts#variant variant} of the texts. */
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
-        return new PageContext(background, variant, new FailureMessages(variant::get), environment, drafts, choices);
+        return new PageContext(background, variant, new FailureMessages(variant), environment, drafts, choices);
     }
 
     public Scheduler clock() {

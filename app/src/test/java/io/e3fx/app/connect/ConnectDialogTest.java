@@ -68,7 +68,7 @@ class ConnectDialogTest {
                 kit.environment(),
                 new SshTunnels(List.of("/nonexistent/ssh"), _ -> Optional.empty()),
                 texts,
-                new FailureMessages(texts::get),
+                new FailureMessages(texts),
                 new ConnectDialog.Actions() {
                     @Override
                     public void open(ConnectionSettings access, Connection connection) {

@@ -75,7 +75,7 @@ class SshConnectionTest {
         Texts texts = Texts.load();
         ConnectionCheck check = new ConnectionCheck(form("bastion").access(tunnels), InstantSource.system(), _ -> {});
 
-        assertThat(new FindingText(texts, new FailureMessages(texts::get))
+        assertThat(new FindingText(texts, new FailureMessages(texts))
                         .describe(check.run().failure().orElseThrow()))
                 .contains("bastion", "Install the OpenSSH client");
     }

@@ -88,7 +88,7 @@ class V2KeysTest {
     }
 
     private static String message(ThrowingCallable read) {
-        return new FailureMessages(Texts.load()::get).apply(catchThrowableOfType(EtcdException.class, read));
+        return new FailureMessages(Texts.load()).apply(catchThrowableOfType(EtcdException.class, read));
     }
 
     /** Reads a key from a server that sends the given response. */

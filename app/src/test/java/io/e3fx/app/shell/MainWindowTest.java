@@ -83,7 +83,7 @@ class MainWindowTest {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new FailureMessages(texts::get),
+                new FailureMessages(texts),
                 kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());

@@ -81,7 +81,7 @@ class WorkspaceTest {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new FailureMessages(texts::get),
+                new FailureMessages(texts),
                 kit.environment(),
                 new Drafts(folder, background),
                 new ValueChoices());

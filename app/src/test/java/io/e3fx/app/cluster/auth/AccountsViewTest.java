@@ -56,7 +56,7 @@ class AccountsViewTest {
         // Delayed polls wait on a separate thread.
         model = new AccountsViewModel(
                 cluster.accounts("root"), new Background(clock.executor("test"), FxExtension.mailbox(clock)));
-        view = new AccountsView(model, texts, new FailureMessages(texts::get), requested::add);
+        view = new AccountsView(model, texts, new FailureMessages(texts), requested::add);
         stage.setScene(new Scene(view, 1100, 600));
         stage.show();
     }

@@ -40,7 +40,7 @@ class LeasesViewTest implements LeasesView.Actions {
     void start(Stage stage) {
         Texts texts = Texts.load();
         cluster.put(0x694d77aa9e38260fL, Instant.EPOCH.plusSeconds(59), "/a", "/b");
-        view = new LeasesView(model, texts, new FailureMessages(texts::get), this);
+        view = new LeasesView(model, texts, new FailureMessages(texts), this);
         stage.setScene(new Scene(view, 1000, 300));
         stage.show();
         model.tick();

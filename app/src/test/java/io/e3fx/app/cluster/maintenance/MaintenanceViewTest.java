@@ -129,7 +129,7 @@ class MaintenanceViewTest {
                     () -> cluster,
                     new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
                     texts,
-                    new FailureMessages(texts::get));
+                    new FailureMessages(texts));
             view = new MaintenanceView(model, isReadOnly, requested::add, texts);
             stage.setScene(new Scene(view, 1000, 400));
             stage.show();

@@ -60,7 +60,7 @@ class TimelineViewTest {
     @Start
     void start(Stage shared) {
         Texts texts = Texts.load();
-        view = new TimelineView(model, readOnly, new TimelineTexts(texts), new FailureMessages(texts::get));
+        view = new TimelineView(model, readOnly, new TimelineTexts(texts), new FailureMessages(texts));
         stage = new Stage();
         stage.setScene(new Scene(new StackPane(view), 1200, 620));
         stage.show();

@@ -21,7 +21,7 @@ class SpacePaneTest {
     private static final long QUOTA_BYTES = 1_000_000;
 
     private final Texts bundle = Texts.load();
-    private final StorageTexts texts = new StorageTexts(bundle, new FailureMessages(bundle::get));
+    private final StorageTexts texts = new StorageTexts(bundle, new FailureMessages(bundle));
 
     @ParameterizedTest
     @CsvSource({"100, 1", "99999, 1", "100000, 0.1", "800000, 0.8", "1200000, 1"})

@@ -43,7 +43,7 @@ class DetailsViewTest {
         TtlPane ttl = new TtlPane(
                 new TtlViewModel(keys, background, kit.clock(), () -> {}, (_, change) -> change.run()),
                 texts,
-                new FailureMessages(texts::get),
+                new FailureMessages(texts),
                 kit.clock(),
                 kit.clock());
         DetailsView view =

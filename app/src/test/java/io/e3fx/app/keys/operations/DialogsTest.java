@@ -53,7 +53,7 @@ class DialogsTest {
     private final PageContext context = new PageContext(
             background,
             texts,
-            new FailureMessages(texts::get),
+            new FailureMessages(texts),
             kit.environment(),
             new Drafts(Path.of("target", "drafts"), background),
             new ValueChoices());

@@ -39,7 +39,7 @@ class TtlDialogTest {
         PageContext context = new PageContext(
                 background,
                 texts,
-                new FailureMessages(texts::get),
+                new FailureMessages(texts),
                 Environment.SYSTEM,
                 new Drafts(Path.of("target", "drafts"), background),
                 new ValueChoices());

@@ -51,7 +51,7 @@ class SearchViewTest implements SearchView.Actions {
         Texts texts = Texts.load();
         SearchViewModel model = new SearchViewModel(
                 keys, Key.ROOT, '/', new Background(kit.clock().executor("test"), FxExtension.mailbox(kit.clock())));
-        view = new SearchView(model, texts, new FailureMessages(texts::get), this, kit.clock());
+        view = new SearchView(model, texts, new FailureMessages(texts), this, kit.clock());
         stage.setScene(new Scene(view, 1000, 400));
         stage.show();
     }

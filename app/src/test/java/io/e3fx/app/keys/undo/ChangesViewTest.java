@@ -50,10 +50,7 @@ class ChangesViewTest implements ChangesView.Actions {
     void start(Stage stage) {
         Texts texts = Texts.load();
         view = new ChangesView(
-                model,
-                new ChangeTexts(texts, new FailureMessages(texts::get)),
-                this,
-                new ComparisonView(background, texts));
+                model, new ChangeTexts(texts, new FailureMessages(texts)), this, new ComparisonView(background, texts));
         stage.setScene(new Scene(view, 900, 300));
         stage.show();
     }

@@ -32,7 +32,7 @@ class TasksViewTest {
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load();
-        view = new TasksView(model, new ChangeTexts(texts, new FailureMessages(texts::get)));
+        view = new TasksView(model, new ChangeTexts(texts, new FailureMessages(texts)));
         stage.setScene(new Scene(view, 900, 300));
         stage.show();
     }

@@ -26,7 +26,7 @@ class FailureMessagesTest {
             "\\. (Check|Connect|Correct|Create|Delete|Enter|Give|Grant|Promote|Reconnect|Refresh|Replace|Retry|Select|Send|Sign in|Split|Start|Use|Wait|Write)\\b");
 
     private final Texts texts = Texts.load();
-    private final FailureMessages failureMessages = new FailureMessages(texts::get);
+    private final FailureMessages failureMessages = new FailureMessages(texts);
 
     static List<String> errors() throws IOException {
         try (InputStream in = FailureMessagesTest.class.getResourceAsStream("/etcd-errors.txt")) {

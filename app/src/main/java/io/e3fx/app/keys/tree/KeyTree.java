@@ -54,6 +54,12 @@ public final class KeyTree {
         long modRevision() {
             return entry.modRevision();
         }
+
+        /** One transaction can create a key and then a key below it, which turns its row into a directory. */
+        boolean supersedes(TreeEntry row) {
+            boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
+            return row.modRevision() < modRevision() || (row.modRevision() == modRevision() && becomesDirectory);
+        }
     }
 
     private final TreePMap<Key, Directory> directories;
@@ -273,8 +279,7 @@ public final class KeyTree {
             boolean isDeeper = !child.equals(key);
             Children children = directory.children();
             Optional<TreeEntry> present = children.find(child);
-            boolean isNewer = present.map(entry -> entry.modRevision() < change.modRevision())
-                    .orElse(true);
+            boolean isNewer = present.map(change::supersedes).orElse(true);
             boolean isThereAlready = isDeeper && present.isPresent();
             boolean isGoneAlready = change.isRemoval() && (isDeeper || present.isEmpty());
             if (isThereAlready || isGoneAlready || !isNewer) {

@@ -47,6 +47,17 @@ class KeyTreeTest {
     }
 
     @Test
+    void showsDirectoryIfOneTransactionCreatesKeyAndKeyBelowIt() {
+        KeyTree live = loaded.apply(
+                        List.of(set(key("/t", "1", 11)), set(directory("/t", 11)), set(key("/t/c", "2", 11))))
+                .tree();
+        KeyTree refreshed = live.loaded(Key.ROOT, of(directory("/t", 0)), 11);
+
+        assertThat(live.entry(Key.of("/t"))).get().returns(true, TreeEntry::isDirectory);
+        assertThat(refreshed.entry(Key.of("/t"))).get().returns(true, TreeEntry::isDirectory);
+    }
+
+    @Test
     void ignoresEventAlreadyInListing() {
         KeyTree.Step step = loaded.apply(set(key("/a", "old", 9)));
         assertThat(step.tree().entry(Key.of("/a")).orElseThrow().valuePreview()).isEqualTo("1");

@@ -61,6 +61,7 @@ public final class UpReport implements ClusterListener {
     private final RedrawnLines redrawn;
     private final List<ClusterEvent> early = new ArrayList<>();
     private List<String> storageProblems = List.of();
+    private String leader = "";
     private boolean isHeaderPrinted;
     private boolean isServing;
     private Supplier<Quorum> quorum = () -> new Quorum(0, 0);
@@ -106,6 +107,12 @@ public final class UpReport implements ClusterListener {
         if (!isHeaderPrinted) {
             early.add(event);
             return;
+        }
+        if (event instanceof ClusterEvent.LeaderKnown(String name)) {
+            if (name.equals(leader)) {
+                return;
+            }
+            leader = name;
         }
         checklist.onEvent(event);
         if (isServing && isIntermediate(event)) {
@@ -153,7 +160,7 @@ public final class UpReport implements ClusterListener {
                         Cell.of(member.name()),
                         Cell.of(Integer.toString(member.ports().clientPort())),
                         Cell.of(Integer.toString(member.ports().peerPort())),
-                        Cell.of(state(cluster.status(member.name()), client.via(member.endpoint())))));
+                        Cell.of(state(member.name(), cluster.status(member.name()), client.via(member.endpoint())))));
             }
         }
         List<String> lines = new ArrayList<>();
@@ -294,20 +301,24 @@ public final class UpReport implements ClusterListener {
         }
     }
 
-    private static String state(ProcessState status, V2Client member) {
+    private String state(String name, ProcessState status, V2Client member) {
         return switch (status) {
             case ProcessState.Stopped _ -> "stopped";
             case ProcessState.Starting s -> "starting, PID " + s.pid();
-            case ProcessState.Up r -> "running, " + role(member) + ", PID " + r.pid();
+            case ProcessState.Up r -> "running, " + role(name, member) + ", PID " + r.pid();
             case ProcessState.Paused p -> "paused, PID " + p.pid();
             case ProcessState.Failed f -> "failed" + EventText.withStatus(f.exitCode());
         };
     }
 
-    private static String role(V2Client member) {
+    private String role(String name, V2Client member) {
         try {
             return switch (member.stats().value().role()) {
-                case LEADER -> "leader";
+                case LEADER -> {
+                    // The poller may not have noticed yet, and would then report it as a change.
+                    report(new ClusterEvent.LeaderKnown(name));
+                    yield "leader";
+                }
                 case FOLLOWER -> "follower";
                 case CANDIDATE -> "candidate";
                 case UNTOLD -> "up";

@@ -170,8 +170,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<String> failure(String member) {
-        return having(member)
-                .flatMap(running -> failure(running, running.layout().member(member)));
+        return current()
+                .flatMap(running -> running.layout().members().stream()
+                        .filter(layout -> layout.name().equals(member))
+                        .findFirst()
+                        .flatMap(layout -> failure(running, layout)));
     }
 
     private Optional<String> failure(LocalCluster running, MemberLayout member) {

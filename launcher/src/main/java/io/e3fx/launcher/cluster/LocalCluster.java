@@ -239,8 +239,13 @@ public final class LocalCluster implements AutoCloseable {
         member(member).start();
     }
 
+    /** A member that is being added or removed may have no process, and then counts as stopped. */
     public ProcessState status(String member) {
-        return member(member).status();
+        return all().stream()
+                .filter(process -> process.member().name().equals(member))
+                .findFirst()
+                .map(NodeProcess::status)
+                .orElseGet(ProcessState.Stopped::new);
     }
 
     /** Returns the command line that starts the member manually. */

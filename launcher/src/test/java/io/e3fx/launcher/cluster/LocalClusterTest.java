@@ -34,6 +34,15 @@ class LocalClusterTest {
     }
 
     @Test
+    void reportsMemberWithoutProcessAsStopped() {
+        try {
+            assertThat(cluster.status("removed")).isEqualTo(new ProcessState.Stopped());
+        } finally {
+            cluster.close();
+        }
+    }
+
+    @Test
     void closedClusterStartsNoMember() {
         cluster.close();
 

@@ -11,9 +11,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
+import io.e3fx.client.v2.V2Node;
+import io.e3fx.client.v2.V2Response;
 import io.e3fx.keyspace.destination.PlanTree;
 
 /** Rules about the data model that span the client, the keyspace module, the command line and the app. */
@@ -29,6 +32,24 @@ class ModelArchitectureTest {
             .should()
             .dependOnClassesThat()
             .areAssignableTo(DirectoryWrite.class);
+
+    @ArchTest
+    static final ArchRule v2ResponsesStayInV2Packages = noClasses()
+            .that()
+            .resideOutsideOfPackage("..v2..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(V2Response.class, V2Node.class, Action.class);
+
+    @ArchTest
+    static final ArchRule keyspaceUsesTheV2ClientOnlyInItsV2Package = noClasses()
+            .that()
+            .resideInAPackage("io.e3fx.keyspace..")
+            .and()
+            .resideOutsideOfPackage("..v2..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..client.v2..");
 
     /** Constants are inlined, so this also checks the methods that expose a code. The failure types only carry it. */
     @ArchTest

@@ -197,7 +197,7 @@ public final class Keyspaces implements AutoCloseable {
             ApiVersion api = session.access().api();
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> {
-                    if (event.action().isRemoval() || event.prevNode().isEmpty()) {
+                    if (event.isDelete() || event.prevNode().isEmpty()) {
                         changedIndex.accumulateAndGet(event.node().modRevision(), Math::max);
                     }
                 }

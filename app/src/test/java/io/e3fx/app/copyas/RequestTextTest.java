@@ -60,7 +60,6 @@ class RequestTextTest {
                 false,
                 Optional.empty(),
                 Optional.of(Duration.ofSeconds(90)),
-                List.of(),
                 7,
                 7);
         assertThat(TEXT.curl(KeyRequests.save(node, Bytes.of("1"))))

@@ -449,7 +449,6 @@ abstract class V3WritesScenarios {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        List.of(),
                         1,
                         1,
                         lease.applyAsLong(i),

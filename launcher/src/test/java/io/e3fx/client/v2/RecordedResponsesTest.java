@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +46,7 @@ class RecordedResponsesTest {
                 V2Client client = Clients.client(member.endpoint())) {
             for (Response response : responses) {
                 if (response.status() < 300) {
-                    Event event = client.set("/any", "value").value();
+                    V2Response event = client.set("/any", "value").value();
                     assertThat(JsonObject.parse(toJson(event).toString())).isEqualTo(response.body());
                 } else {
                     assertThatThrownBy(() -> client.set("/any", "value"))
@@ -99,7 +97,7 @@ class RecordedResponsesTest {
                 .with("index", error.etcdIndex().orElseThrow());
     }
 
-    private static JsonObject toJson(Event event) {
+    private static JsonObject toJson(V2Response event) {
         JsonObject all =
                 JsonObject.EMPTY.with("action", event.action().wireName()).with("node", toJson(event.node()));
         return event.prevNode().isPresent()
@@ -107,7 +105,7 @@ class RecordedResponsesTest {
                 : all;
     }
 
-    private static JsonObject toJson(KeyNode node) {
+    private static JsonObject toJson(V2Node node) {
         JsonObject all = node.key().isRoot()
                 ? JsonObject.EMPTY
                 : JsonObject.EMPTY.with("key", node.key().bytes().text());

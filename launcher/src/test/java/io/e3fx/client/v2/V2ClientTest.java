@@ -42,7 +42,7 @@ class V2ClientTest {
     private static final String NODE = "{\"key\":\"/foo\",\"value\":\"bar\",\"modifiedIndex\":27,\"createdIndex\":20}";
     private static final String SET = "{\"action\":\"set\",\"node\":" + NODE + "}\n";
     private static final String GET = "{\"action\":\"get\",\"node\":" + NODE + "}\n";
-    private static final KeyNode FOO = new KeyNode(
+    private static final V2Node FOO = new V2Node(
             Key.of("/foo"), Optional.of(Bytes.of("bar")), false, Optional.empty(), Optional.empty(), List.of(), 27, 20);
 
     @Test
@@ -89,7 +89,7 @@ class V2ClientTest {
                 V2Client client = client(broken.endpoint(), whole.endpoint())) {
             List<String> reported = new ArrayList<>();
             long[] bytes = new long[1];
-            Reply<KeyNode> reply = client.list(Key.of("/d"), new Listing() {
+            Reply<V2Node> reply = client.list(Key.of("/d"), new Listing() {
                 @Override
                 public void begin() {
                     reported.clear();
@@ -362,7 +362,7 @@ class V2ClientTest {
                     await(never);
                 });
                 V2Client client = client(silent.endpoint())) {
-            FutureTask<Reply<KeyNode>> request = new FutureTask<>(() -> client.get("/foo"));
+            FutureTask<Reply<V2Node>> request = new FutureTask<>(() -> client.get("/foo"));
             Thread thread = Thread.ofVirtual().start(request);
             incoming.await();
 

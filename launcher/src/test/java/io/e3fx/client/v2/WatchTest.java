@@ -88,7 +88,7 @@ class WatchTest {
                     FakeMember.chunk(out, "");
                 });
                 V2Client client = client(member)) {
-            Reply<Event> reply = client.await(Watch.key(Key.of("/a")));
+            Reply<V2Response> reply = client.await(Watch.key(Key.of("/a")));
 
             assertThat(reply.value().node().modRevision()).isEqualTo(28);
             assertThat(member.lines())
@@ -120,7 +120,7 @@ class WatchTest {
                     await(never);
                 });
                 V2Client client = client(member)) {
-            FutureTask<Reply<Event>> waiting = new FutureTask<>(() -> client.await(Watch.key(Key.of("/a"))));
+            FutureTask<Reply<V2Response>> waiting = new FutureTask<>(() -> client.await(Watch.key(Key.of("/a"))));
             Thread thread = Thread.ofVirtual().start(waiting);
             started.await();
             thread.interrupt();

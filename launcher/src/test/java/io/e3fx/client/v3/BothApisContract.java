@@ -8,7 +8,6 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -85,7 +84,7 @@ interface BothApisContract extends ContractPart {
             assertThat(watch.next().orElseThrow().node().modRevision()).isEqualTo(created);
             Event expired = watch.next().orElseThrow();
             assertThat(expired.node().key()).isEqualTo(Key.of("/expiring"));
-            assertThat(expired.action()).isEqualTo(api == ApiVersion.V2 ? Action.EXPIRE : Action.DELETE);
+            assertThat(expired.label()).isEqualTo(api == ApiVersion.V2 ? "expire" : "delete");
             assertThat(clock.since(start)).isBetween(Duration.ofMillis(1900), Duration.ofSeconds(60));
         }
     }

@@ -30,6 +30,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,8 +115,8 @@ class ChangeStreamTest {
         try (WatchStream watch = client.follow(Key.ROOT, 10)) {
             assertThat(watch.catchUp(
                             REVISION,
-                            event -> delivered.add(
-                                    event.action().name() + " " + event.node().key())))
+                            event -> delivered.add(event.label().toUpperCase(Locale.ROOT) + " "
+                                    + event.node().key())))
                     .isTrue();
         }
     }

@@ -11,7 +11,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
@@ -315,7 +314,7 @@ class ClusterLoadIT {
             assertThat(events)
                     .filteredOn(event -> event.node().isDirectory())
                     .hasSize(101)
-                    .allMatch(event -> event.action() == Action.DELETE);
+                    .allMatch(event -> event.isDelete());
             assertThat(events)
                     .extracting(event -> event.node().modRevision())
                     .isSorted()

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -320,7 +321,7 @@ class KeyHistoryIT {
     private static String text(Event event) {
         return "%s %s %s>%s"
                 .formatted(
-                        event.action(),
+                        event.label().toUpperCase(Locale.ROOT),
                         event.node().key(),
                         event.prevNode().flatMap(KeyNode::value).orElse(null),
                         event.node().value().orElse(null));

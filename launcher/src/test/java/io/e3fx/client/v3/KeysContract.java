@@ -10,7 +10,6 @@ import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyHistory;
@@ -31,6 +30,7 @@ import io.e3fx.testkit.Writes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -118,7 +118,7 @@ interface KeysContract extends ContractPart {
         V3Client client = connect();
         Bytes binary = Bytes.of(new byte[] {0, -1, 'a', -64, 10});
         Event made = Writes.applied(client, Write.create(Key.of("/w/a"), binary, Ttl.NONE));
-        assertThat(made.action()).isEqualTo(Action.CREATE);
+        assertThat(made.label()).isEqualTo("create");
         assertThat(list(client, "/w/a").itself.value()).contains(binary);
         conflicts(client, Write.create(Key.of("/w/a"), Bytes.of("2"), Ttl.NONE));
         long index = made.node().modRevision();
@@ -139,14 +139,14 @@ interface KeysContract extends ContractPart {
                 .modRevision();
         Writes.applied(client, Write.delete(Key.of("/w/b")));
         assertThat(changes(client, Key.of("/w/b"), before))
-                .extracting(Event::action)
+                .extracting(Event::label)
                 .as("events of a key that was created and deleted")
-                .containsExactly(Action.CREATE, Action.DELETE);
+                .containsExactly("create", "delete");
         Writes.applied(client, new Write.DeletePrefix(Key.of("/w")));
         conflicts(client, Write.delete(Key.of("/w/a")));
         assertThat(changes(client, Key.of("/w/a"), swapped.node().modRevision() + 1))
-                .extracting(Event::action)
-                .containsExactly(Action.DELETE);
+                .extracting(Event::label)
+                .containsExactly("delete");
     }
 
     @Test
@@ -325,7 +325,7 @@ interface KeysContract extends ContractPart {
 
     private static String nextEvent(WatchStream watch) throws Exception {
         Event event = watch.next().orElseThrow();
-        return event.action() + " " + event.node().key()
+        return event.label().toUpperCase(Locale.ROOT) + " " + event.node().key()
                 + (event.node().isDirectory() ? "/" : event.node().key().isOwn() ? " own" : "");
     }
 

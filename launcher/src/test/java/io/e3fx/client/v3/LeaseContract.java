@@ -41,7 +41,7 @@ interface LeaseContract extends ContractPart {
             try (WatchStream watch = client.follow(Key.ROOT, 0)) {
                 leases.revoke(timed.id());
                 Event gone = watch.next().orElseThrow();
-                assertThat(gone.action().isRemoval()).isTrue();
+                assertThat(gone.isDelete()).isTrue();
                 assertThat(gone.node().key()).isEqualTo(Key.of("/s/a"));
             }
             assertThat(leases.read(timed.id())).isEmpty();

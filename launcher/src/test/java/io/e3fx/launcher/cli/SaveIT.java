@@ -2,9 +2,9 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v2.V2Node;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -51,7 +51,7 @@ class SaveIT {
         Endpoint member = first.endpoints().getFirst();
         String identity = v3(member, "put", "{" + KEY + ",\"value\":\"b25l\"}");
         var _ = v3(member, "put", "{" + KEY + ",\"value\":\"dHdv\"}");
-        KeyNode before;
+        V2Node before;
         try (V2Client client = new V2Client(List.of(member))) {
             client.set("/foo", "Hello foo");
             before = client.get("/foo").value();

@@ -8,9 +8,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v2.V2Node;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -226,7 +226,7 @@ class PatroniIT {
     }
 
     /** Reads Patroni's leader key. Its value is the primary's name, and its index grows with each renewal. */
-    private static KeyNode lease(V2Client client) throws EtcdException, InterruptedException {
+    private static V2Node lease(V2Client client) throws EtcdException, InterruptedException {
         return client.get("/service/pair/leader", ReadOption.QUORUM).value();
     }
 

@@ -2,9 +2,9 @@ package io.e3fx.launcher.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v2.V2Node;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,11 +116,10 @@ class GrowingClusterIT {
     private static void assertNothingLost(MemberLoad load, List<ChangingCluster.ClusterNode> members) throws Exception {
         for (ChangingCluster.ClusterNode member : members) {
             try (V2Client client = new V2Client(List.of(member.endpoint()))) {
-                KeyNode all =
-                        client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();
+                V2Node all = client.get(MemberLoad.DIRECTORY, ReadOption.QUORUM).value();
                 Map<Long, String> kept = all.nodes().stream()
                         .collect(Collectors.toMap(
-                                KeyNode::modRevision, node -> node.key().toString()));
+                                V2Node::modRevision, node -> node.key().toString()));
                 assertThat(kept).as(member.name()).containsAllEntriesOf(load.acknowledged);
             }
         }

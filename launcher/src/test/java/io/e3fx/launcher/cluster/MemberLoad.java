@@ -69,7 +69,7 @@ final class MemberLoad implements AutoCloseable {
             for (int i = 0; !stopWriting.get(); i++) {
                 String key = DIRECTORY + "/" + member.name() + "-" + i;
                 try {
-                    Event event = client.set(key, key).value();
+                    Event event = client.set(key, key).value().event();
                     acknowledged.put(event.node().modRevision(), key);
                 } catch (EtcdException e) {
                     // Not acknowledged, so the write may or may not have been applied.

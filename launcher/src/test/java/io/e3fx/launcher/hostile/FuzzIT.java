@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v2.V2Node;
 import io.e3fx.launcher.cluster.MemberProcesses;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.hostile.RawConnection.Ending;
@@ -162,7 +162,7 @@ class FuzzIT {
         assertThat(member.process(0).isAlive()).isTrue();
         assertThat(client.health().value()).isEqualTo(Health.HEALTHY);
         client.set("/well", "yes");
-        Reply<KeyNode> read = client.get("/well", ReadOption.QUORUM);
+        Reply<V2Node> read = client.get("/well", ReadOption.QUORUM);
         assertThat(read.value().value()).contains(Bytes.of("yes"));
         assertThat(member.log(0)).doesNotContain("Exception", "\tat ", "ERROR", "WARN");
     }

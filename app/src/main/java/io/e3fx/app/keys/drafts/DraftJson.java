@@ -9,7 +9,6 @@ import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** A draft as JSON in ASCII. Binary data is in base64, in a field whose name ends in {@code Base64}. */
@@ -71,7 +70,6 @@ final class DraftJson {
                 false,
                 json.get(names.expiration(), String.class).map(Instant::parse),
                 Optional.empty(),
-                List.of(),
                 json.require(names.modRevision(), Long.class),
                 json.require(names.createRevision(), Long.class),
                 json.get(names.lease(), Long.class).orElse(0L),

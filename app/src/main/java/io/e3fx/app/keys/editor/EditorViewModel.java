@@ -11,7 +11,6 @@ import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
@@ -344,10 +343,10 @@ public final class EditorViewModel {
             if (!concerns(event, key)) {
                 continue;
             }
-            Removal how = event.action() == Action.EXPIRE ? Removal.EXPIRED : Removal.DELETED;
+            Removal how = event.isExpiry() ? Removal.EXPIRED : Removal.DELETED;
             handle(
                     key,
-                    event.action().isRemoval()
+                    event.isDelete()
                             ? new Input.ServerRemoved(key, node.modRevision(), how)
                             : new Input.ServerChanged(node.at(key)));
         }
@@ -366,7 +365,7 @@ public final class EditorViewModel {
         if (isDraftOfName && event.prevNode().isEmpty()) {
             return false;
         }
-        return event.action().isRemoval() ? key.isAtOrBelow(changed) : key.equals(changed);
+        return event.isDelete() ? key.isAtOrBelow(changed) : key.equals(changed);
     }
 
     /**

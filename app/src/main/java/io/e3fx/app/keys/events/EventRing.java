@@ -89,7 +89,7 @@ final class EventRing {
                 : key.isAtOrBelow(watch.key());
         return isInPlace
                 || (event.node().isDirectory()
-                        && event.action().isRemoval()
+                        && event.isDelete()
                         && watch.key().isAtOrBelow(key));
     }
 

@@ -20,12 +20,10 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
     }
 
     public Kind kind() {
-        return switch (event.action()) {
-            case CREATE -> Kind.CREATED;
-            case GET, SET, UPDATE, COMPARE_AND_SWAP -> event.prevNode().isEmpty() ? Kind.CREATED : Kind.CHANGED;
-            case DELETE, COMPARE_AND_DELETE -> Kind.DELETED;
-            case EXPIRE -> Kind.EXPIRED;
-        };
+        if (event.isDelete()) {
+            return event.isExpiry() ? Kind.EXPIRED : Kind.DELETED;
+        }
+        return event.prevNode().isEmpty() ? Kind.CREATED : Kind.CHANGED;
     }
 
     /**
@@ -35,7 +33,7 @@ public record SeenEvent(Event event, Optional<Instant> seenAt) {
     static boolean isFromCluster(Event event) {
         return event.node().isDirectory()
                 ? event.node().createRevision() > 0
-                : event.action().isRemoval()
+                : event.isDelete()
                         || event.prevNode().isPresent()
                         || event.node().createRevision() == event.node().modRevision();
     }

@@ -85,16 +85,15 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     private String line(Event change) {
         return text(
-                "history." + (change.action().isRemoval() ? "DELETE" : change.action()),
+                "history." + (change.isDelete() ? "DELETE" : change.isCreate() ? "CREATE" : "SET"),
                 Texts.number(change.node().modRevision()));
     }
 
     private static Icon icon(Event change) {
-        return switch (change.action()) {
-            case CREATE -> Icon.ADD_KEY;
-            case DELETE, COMPARE_AND_DELETE, EXPIRE -> Icon.DELETE;
-            case GET, SET, UPDATE, COMPARE_AND_SWAP -> Icon.EDIT;
-        };
+        if (change.isDelete()) {
+            return Icon.DELETE;
+        }
+        return change.isCreate() ? Icon.ADD_KEY : Icon.EDIT;
     }
 
     @Override
@@ -139,11 +138,11 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 .orElse("");
         value.setText(shown.length() > SHOWN_CHARACTERS ? shown.substring(0, SHOWN_CHARACTERS) + "\u2026" : shown);
         action().setDisable(isSnapshot || then.isEmpty() || selected().equals(Optional.of(now())));
-        Nodes.show(leaseNote, selectedLease() != 0 && now().action().isRemoval());
+        Nodes.show(leaseNote, selectedLease() != 0 && now().isDelete());
         if (selected().isPresent()) {
             comparison.show(
                     text(
-                            now().action().isRemoval() ? "history.difference.gone" : "history.difference",
+                            now().isDelete() ? "history.difference.gone" : "history.difference",
                             Texts.number(now().node().modRevision())),
                     then.orElse(Bytes.EMPTY),
                     now().node().value().orElse(Bytes.EMPTY));
@@ -155,7 +154,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         Bytes old = selected().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
         long lease = selectedLease();
         long newest = now().node().modRevision();
-        boolean isGone = now().action().isRemoval();
+        boolean isGone = now().isDelete();
         showError("");
         action().setDisable(true);
         context.background()

@@ -242,7 +242,7 @@ final class WriteDialog extends RequestDialog {
 
     /** Describes the response, and updates the index field for the next conditional write. */
     private String describe(Event event) {
-        if (!event.action().isRemoval() && !event.node().isDirectory()) {
+        if (!event.isDelete() && !event.node().isDirectory()) {
             prevIndex.setText(
                     prevIndex.getText().isBlank()
                             ? ""
@@ -252,7 +252,7 @@ final class WriteDialog extends RequestDialog {
                 .texts()
                 .get(
                         "write.done",
-                        event.action().wireName(),
+                        event.label(),
                         event.node().key(),
                         Texts.number(event.node().modRevision()),
                         event.prevNode()

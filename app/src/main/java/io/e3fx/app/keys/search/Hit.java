@@ -18,7 +18,7 @@ public record Hit(
 
     /** Returns the hit with its updated expiration; absent if the key was removed or no longer expires. */
     Optional<Hit> after(Event change) {
-        return change.action().isRemoval() ? Optional.empty() : after(change.node());
+        return change.isDelete() ? Optional.empty() : after(change.node());
     }
 
     /** Returns the hit with the node's expiration; absent if the key no longer expires. */

@@ -145,9 +145,8 @@ public final class SearchViewModel implements AutoCloseable {
 
     /** Applies the changes to a hit. Removing a directory also removes its contents, without separate events. */
     private static Optional<Hit> after(Map<Key, Event> changes, Hit hit) {
-        boolean isGone = hit.key().ancestors().stream()
-                .map(changes::get)
-                .anyMatch(above -> above != null && above.action().isRemoval());
+        boolean isGone =
+                hit.key().ancestors().stream().map(changes::get).anyMatch(above -> above != null && above.isDelete());
         Optional<Hit> there = isGone ? Optional.empty() : Optional.of(hit);
         return changes.containsKey(hit.key()) ? there.flatMap(old -> old.after(changes.get(hit.key()))) : there;
     }

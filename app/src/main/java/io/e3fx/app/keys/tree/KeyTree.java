@@ -44,7 +44,7 @@ public final class KeyTree {
     /** The parts of an event that the tree uses. */
     private record Change(TreeEntry entry, boolean isRemoval) {
         static Change of(Event event) {
-            return new Change(TreeEntry.of(event.node()), event.action().isRemoval());
+            return new Change(TreeEntry.of(event.node()), event.isDelete());
         }
 
         Key key() {

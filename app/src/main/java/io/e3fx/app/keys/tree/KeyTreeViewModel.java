@@ -374,7 +374,7 @@ public final class KeyTreeViewModel {
     public void acceptSilent(Event event) {
         TreeEntry entry = TreeEntry.of(event.node());
         previews.noteTtl(event.node());
-        if (event.action().isRemoval()) {
+        if (event.isDelete()) {
             tree.set(tree.get().missing(entry.key(), entry.modRevision()));
         } else {
             tree.set(tree.get().reread(entry, entry.modRevision()));

@@ -6,7 +6,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -71,8 +70,7 @@ public record TreeEntry(
         if (!isDirectory) {
             throw new IllegalStateException(key + " is not a directory");
         }
-        return new KeyNode(
-                key, Optional.empty(), true, expiration, Optional.empty(), List.of(), modRevision, createRevision);
+        return new KeyNode(key, Optional.empty(), true, expiration, Optional.empty(), modRevision, createRevision);
     }
 
     /** Whether the revisions are meaningful. A v3 directory is implied by its keys and has no revision of its own. */

@@ -41,7 +41,7 @@ final class DeletionCollector {
             remove(earlier);
         }
         long revision = event.node().modRevision();
-        if (event.action().isRemoval() && revision >= cutRevision) {
+        if (event.isDelete() && revision >= cutRevision) {
             event.prevNode().ifPresent(before -> add(before, revision));
         }
     }

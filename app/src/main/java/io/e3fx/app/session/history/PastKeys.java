@@ -2,7 +2,6 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyHistory;
@@ -74,7 +73,7 @@ public final class PastKeys {
             if (newest.isEmpty()) {
                 event.prevNode().map(PastKeys::version).ifPresent(first -> newest.add(index(first), first));
             }
-            newest.add(index(event), new Event(event.action(), event.node(), Optional.empty()));
+            newest.add(index(event), event.withNodes(event.node(), Optional.empty()));
         });
         if (newest.isEmpty()) {
             // The key has not changed in the searched revisions.
@@ -106,7 +105,7 @@ public final class PastKeys {
 
     private static Event version(KeyNode node) {
         boolean isNew = node.createRevision() == node.modRevision();
-        return new Event(isNew ? Action.CREATE : Action.SET, node, Optional.empty());
+        return isNew ? Event.create(node) : Event.put(node, Optional.empty());
     }
 
     private static long index(Event event) {

@@ -36,7 +36,7 @@ public interface MemberReads {
         try {
             Reply<Optional<KeyNode>> reply = member instanceof V3Client v3
                     ? v3.readSerializable(key)
-                    : ((V2Client) member).get(key.bytes().text()).map(Optional::of);
+                    : ((V2Client) member).readSerializable(key).map(Optional::of);
             return new Replica(reply.value(), reply.etcdIndex().orElse(0));
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {

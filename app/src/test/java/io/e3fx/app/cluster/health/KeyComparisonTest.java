@@ -68,14 +68,7 @@ class KeyComparisonTest {
 
     private static Retries.Call<Replica> has(String value, long modRevision, long storeRevision) {
         KeyNode node = new KeyNode(
-                Key.of("/k"),
-                Optional.of(Bytes.of(value)),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                modRevision,
-                1);
+                Key.of("/k"), Optional.of(Bytes.of(value)), false, Optional.empty(), Optional.empty(), modRevision, 1);
         return () -> new Replica(Optional.of(node), storeRevision);
     }
 

@@ -92,7 +92,6 @@ class DraftFilesTest {
                 false,
                 Optional.of(Instant.EPOCH),
                 Optional.empty(),
-                List.of(),
                 5,
                 5,
                 Long.MIN_VALUE + 1,

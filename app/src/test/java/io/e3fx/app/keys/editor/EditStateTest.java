@@ -19,7 +19,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
@@ -35,8 +34,8 @@ class EditStateTest {
     private static final Theirs SAME = new Theirs.Same();
     private static final Note NONE = new Note.None();
     private static final EtcdException PROBLEM = new ClientException(Reason.UNREACHABLE, "nobody");
-    private static final Input LEASED_CONFLICT = conflict(
-            new KeyNode(NEWER.key(), NEWER.value(), false, Optional.empty(), Optional.empty(), List.of(), 7, 1, 42, 2));
+    private static final Input LEASED_CONFLICT =
+            conflict(new KeyNode(NEWER.key(), NEWER.value(), false, Optional.empty(), Optional.empty(), 7, 1, 42, 2));
     private static final Input NO_RESPONSE =
             new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
@@ -317,7 +316,7 @@ class EditStateTest {
     }
 
     private static Input applied(KeyNode node) {
-        return new Input.Written(new WriteOutcome.Applied(new Event(Action.SET, node, Optional.empty())));
+        return new Input.Written(new WriteOutcome.Applied(Event.put(node, Optional.empty())));
     }
 
     private static Input conflict(KeyNode current) {

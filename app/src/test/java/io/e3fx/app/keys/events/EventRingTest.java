@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import java.time.Instant;
@@ -48,7 +47,7 @@ class EventRingTest {
     @Test
     void includesRemovalOfParentDirectory() {
         EventRing deep = new EventRing(Watch.key(Key.of("/app/in/a")));
-        deep.add(seen(KeyNodes.removal(Action.DELETE, "/app", true, 5)));
+        deep.add(seen(KeyNodes.removal("delete", "/app", true, 5)));
         assertThat(deep.newestFirst()).hasSize(1);
     }
 

@@ -164,11 +164,11 @@ abstract class OperationsIT {
     void refreshesTtlSilentlyAndRemovesIt() throws Exception {
         other.set("/a/k", "v", new Ttl.Seconds(100));
         try (var watch = other.stream(Watch.subtree(Key.of("/a")))) {
-            KeyNode read = other.get("/a/k").value();
+            KeyNode read = other.get("/a/k").value().entry();
             WriteOutcome refreshed = keys.write(
                     new Write.SetTtl(Key.of("/a/k"), new Ttl.Seconds(500), Guard.modRevision(read.modRevision())));
             assertThat(refreshed).isInstanceOf(WriteOutcome.Applied.class);
-            KeyNode after = other.get("/a/k").value();
+            KeyNode after = other.get("/a/k").value().entry();
             assertThat(after.value()).contains(Bytes.of("v"));
             assertThat(after.ttl().orElseThrow()).isGreaterThan(Duration.ofSeconds(400));
             assertThat(keys.write(new Write.SetTtl(

@@ -16,7 +16,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,14 +31,7 @@ class QueryTest {
 
     private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modRevision) {
         return new KeyNode(
-                Key.of(key),
-                value.map(Bytes::of),
-                value.isEmpty(),
-                ttl.map(Instant.EPOCH::plus),
-                ttl,
-                List.of(),
-                modRevision,
-                1);
+                Key.of(key), value.map(Bytes::of), value.isEmpty(), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
     }
 
     private static Query words(String words, Place place) {
@@ -119,14 +111,7 @@ class QueryTest {
     @Test
     void kubernetesObjectsAreSearchedAsDecodedAndMaskedText() {
         KeyNode secret = new KeyNode(
-                Key.of("/s"),
-                Optional.of(Samples.secret("hunter2")),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                7,
-                1);
+                Key.of("/s"), Optional.of(Samples.secret("hunter2")), false, Optional.empty(), Optional.empty(), 7, 1);
 
         assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
         assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();

@@ -2,12 +2,10 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Nodes and events for tests. */
@@ -22,7 +20,6 @@ public final class KeyNodes {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(),
                 modRevision,
                 modRevision);
     }
@@ -34,21 +31,13 @@ public final class KeyNodes {
                 false,
                 Optional.of(expiration),
                 Optional.of(Duration.ofSeconds(1)),
-                List.of(),
                 modRevision,
                 modRevision);
     }
 
     public static KeyNode directory(String key, long modRevision, KeyNode... children) {
         return new KeyNode(
-                Key.of(key),
-                Optional.empty(),
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(children),
-                modRevision,
-                modRevision);
+                Key.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), modRevision, modRevision);
     }
 
     /** The line of a key or directory. */
@@ -62,19 +51,12 @@ public final class KeyNodes {
     }
 
     public static Event set(KeyNode node) {
-        return new Event(Action.SET, node, Optional.empty());
+        return Event.put(node, Optional.empty());
     }
 
-    public static Event removal(Action action, String key, boolean isDirectory, long modRevision) {
+    public static Event removal(String label, String key, boolean isDirectory, long modRevision) {
         KeyNode node = new KeyNode(
-                Key.of(key),
-                Optional.empty(),
-                isDirectory,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                modRevision,
-                1);
-        return new Event(action, node, Optional.empty());
+                Key.of(key), Optional.empty(), isDirectory, Optional.empty(), Optional.empty(), modRevision, 1);
+        return new Event(Event.Type.DELETE, label, node, Optional.empty());
     }
 }

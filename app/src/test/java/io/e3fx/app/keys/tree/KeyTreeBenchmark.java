@@ -220,9 +220,7 @@ class KeyTreeBenchmark {
             updates.add(new WatchUpdate.Changed(
                     switch (number % 20) {
                         case 0 -> KeyNodes.set(KeyNodes.key(name(directory, place) + "n", "v", modRevision));
-                        case 10 ->
-                            KeyNodes.removal(
-                                    io.e3fx.client.kv.Action.DELETE, name(directory, place), false, modRevision);
+                        case 10 -> KeyNodes.removal("delete", name(directory, place), false, modRevision);
                         default -> KeyNodes.set(KeyNodes.key(name(directory, place), "v" + number, modRevision));
                     }));
         }
@@ -276,7 +274,6 @@ class KeyTreeBenchmark {
                     false,
                     Optional.empty(),
                     Optional.empty(),
-                    List.of(),
                     key.modRevision(),
                     key.createRevision());
         }

@@ -7,7 +7,6 @@ import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +65,7 @@ class KeyTreeTest {
 
     @Test
     void replaysEventsOntoListingFromLaggingMember() {
-        KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal(Action.DELETE, "/d/e", true, 12)))
+        KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal("delete", "/d/e", true, 12)))
                 .tree();
         KeyTree read = ahead.loaded(Key.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
         assertThat(names(read, "/d")).containsExactly("x");
@@ -75,14 +74,14 @@ class KeyTreeTest {
 
     @Test
     void removingDirectoryUnloadsDescendants() {
-        KeyTree.Step step = loaded.apply(removal(Action.DELETE, "/d", true, 11));
+        KeyTree.Step step = loaded.apply(removal("delete", "/d", true, 11));
         assertThat(names(step.tree(), "/")).containsExactly("a");
         assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(Key.ROOT));
     }
 
     @Test
     void directoryExpiryRemovesChildren() {
-        KeyTree.Step step = loaded.apply(removal(Action.EXPIRE, "/d/e", true, 11));
+        KeyTree.Step step = loaded.apply(removal("expire", "/d/e", true, 11));
         assertThat(names(step.tree(), "/d")).containsExactly("x");
         assertThat(step.tree().directory(Key.of("/d/e"))).isEmpty();
         assertThat(step.keys()).isEmpty();
@@ -90,7 +89,7 @@ class KeyTreeTest {
 
     @Test
     void keyExpiryRemovesOnlyThatKey() {
-        assertThat(names(loaded.apply(removal(Action.EXPIRE, "/d/x", false, 11)).tree(), "/d"))
+        assertThat(names(loaded.apply(removal("expire", "/d/x", false, 11)).tree(), "/d"))
                 .containsExactly("e");
     }
 
@@ -102,7 +101,7 @@ class KeyTreeTest {
 
     @Test
     void keyReplacesRemovedDirectory() {
-        KeyTree tree = loaded.apply(List.of(removal(Action.DELETE, "/d", true, 11), set(key("/d", "v", 12))))
+        KeyTree tree = loaded.apply(List.of(removal("delete", "/d", true, 11), set(key("/d", "v", 12))))
                 .tree();
         assertThat(tree.entry(Key.of("/d"))).get().returns(false, TreeEntry::isDirectory);
         assertThat(tree.directory(Key.of("/d/e"))).isEmpty();
@@ -126,7 +125,7 @@ class KeyTreeTest {
 
     @Test
     void eventTakesPrecedenceOverOlderResponse() {
-        KeyTree tree = loaded.apply(removal(Action.DELETE, "/d/x", false, 12)).tree();
+        KeyTree tree = loaded.apply(removal("delete", "/d/x", false, 12)).tree();
         assertThat(tree.reread(TreeEntry.of(key("/d/x", "2", 5)), 11)).isSameAs(tree);
         KeyTree set = loaded.apply(set(key("/d/e/n", "2", 12))).tree();
         assertThat(set.missing(Key.of("/d/e"), 11)).isSameAs(set);

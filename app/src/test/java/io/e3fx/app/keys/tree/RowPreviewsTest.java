@@ -184,8 +184,7 @@ class RowPreviewsTest {
     }
 
     private static KeyNode node(Key key, Optional<String> value, long revision, long lease) {
-        return new KeyNode(
-                key, value.map(Bytes::of), false, Optional.empty(), Optional.empty(), List.of(), revision, 1, lease, 1);
+        return new KeyNode(key, value.map(Bytes::of), false, Optional.empty(), Optional.empty(), revision, 1, lease, 1);
     }
 
     private void show(List<TreeEntry> entries) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.util.List;
@@ -27,8 +26,8 @@ class DeletionCollectorTest {
     @Test
     void listsLatestDeletionOfKeyUnlessRecreated() {
         delete(2, "/a", "/b", "/c");
-        collector.accept(new Event(Action.CREATE, node("/a", 3), Optional.empty()));
-        collector.accept(new Event(Action.CREATE, node("/b", 4), Optional.empty()));
+        collector.accept(Event.create(node("/a", 3)));
+        collector.accept(Event.create(node("/b", 4)));
         delete(5, "/b");
         assertThat(lines()).containsExactly("5 [/b] +0", "2 [/c] +0");
     }
@@ -72,13 +71,12 @@ class DeletionCollectorTest {
 
     private void delete(long revision, String... keys) {
         for (String key : keys) {
-            collector.accept(new Event(Action.DELETE, node(key, revision), Optional.of(node(key, 1))));
+            collector.accept(Event.delete(node(key, revision), Optional.of(node(key, 1))));
         }
     }
 
     private static KeyNode node(String key, long revision) {
-        return new KeyNode(
-                Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), List.of(), revision, 1);
+        return new KeyNode(Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), revision, 1);
     }
 
     private List<String> lines() {

@@ -30,7 +30,6 @@ public final class FakeVersions implements PastRevisions {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(),
                 10 * version,
                 10,
                 0,

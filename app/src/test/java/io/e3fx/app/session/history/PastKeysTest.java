@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyNode;
@@ -23,7 +22,7 @@ class PastKeysTest {
     void omitsRecreatedKeysFromDeletions() throws Exception {
         deleted("/d/a", 2);
         deleted("/d/b", 3);
-        history.add(new Event(Action.CREATE, node("/d/a", "new", 4), Optional.empty()));
+        history.add(Event.create(node("/d/a", "new", 4)));
         deleted("/d/c", 5);
         assertThat(keys(deletions("/d"))).containsExactly("/d/c", "/d/b");
     }
@@ -45,7 +44,7 @@ class PastKeysTest {
 
     @Test
     void includesVersionAtStartOfHistory() throws Exception {
-        history.add(new Event(Action.SET, node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
+        history.add(Event.put(node("/k", "2", 9), Optional.of(node("/k", "1", 4))));
         assertThat(values(found(5).versions(Key.of("/k"), 100))).containsExactly("2", "1");
     }
 
@@ -64,21 +63,13 @@ class PastKeysTest {
     }
 
     private void deleted(String key, long index) {
-        KeyNode gone = new KeyNode(
-                Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), List.of(), index, 0);
-        history.add(new Event(Action.DELETE, gone, Optional.of(node(key, "v", index - 1))));
+        KeyNode gone = new KeyNode(Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), index, 0);
+        history.add(Event.delete(gone, Optional.of(node(key, "v", index - 1))));
     }
 
     private static KeyNode node(String key, String value, long index) {
         return new KeyNode(
-                Key.of(key),
-                Optional.of(Bytes.of(value)),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                index,
-                index);
+                Key.of(key), Optional.of(Bytes.of(value)), false, Optional.empty(), Optional.empty(), index, index);
     }
 
     private PastKeys.Deletions deletions(String path) throws Exception {

@@ -5,7 +5,45 @@ import java.util.Optional;
 /**
  * A change, as returned by a write or delivered by a watch. Immutable.
  *
+ * @param label the store's word for the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
- * @param prevNode the previous node, without children, if one was replaced, updated or deleted
+ * @param prevNode the previous node, if one was replaced, updated or deleted
  */
-public record Event(Action action, KeyNode node, Optional<KeyNode> prevNode) {}
+public record Event(Type type, String label, KeyNode node, Optional<KeyNode> prevNode) {
+
+    /** The event types of the v3 API. */
+    public enum Type {
+        PUT,
+        DELETE
+    }
+
+    public static Event create(KeyNode node) {
+        return new Event(Type.PUT, "create", node, Optional.empty());
+    }
+
+    public static Event put(KeyNode node, Optional<KeyNode> prevNode) {
+        return new Event(Type.PUT, "set", node, prevNode);
+    }
+
+    public static Event delete(KeyNode node, Optional<KeyNode> prevNode) {
+        return new Event(Type.DELETE, "delete", node, prevNode);
+    }
+
+    public boolean isDelete() {
+        return type == Type.DELETE;
+    }
+
+    /** Whether the store reports a new key. v2 does so only for a write that required the key to be missing. */
+    public boolean isCreate() {
+        return label.equals("create");
+    }
+
+    /** Whether the store reports that a TTL ran out. v3 reports that as an ordinary delete. */
+    public boolean isExpiry() {
+        return label.equals("expire");
+    }
+
+    public Event withNodes(KeyNode after, Optional<KeyNode> before) {
+        return new Event(type, label, after, before);
+    }
+}

@@ -4,7 +4,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,7 +13,6 @@ import java.util.Optional;
  * @param expiration absent if the node does not expire
  * @param ttl the remaining TTL at the time of the response, rounded up to seconds; absent if the node does not expire,
  *     or has expired but is not deleted yet
- * @param nodes the listed children, which exclude hidden ones (names beginning with {@code _})
  * @param modRevision the revision of the last change, which v2 calls modifiedIndex; 0 for the root
  * @param createRevision the revision of the creation, which v2 calls createdIndex; 0 for the root
  * @param lease the v3 lease ID, or 0. A key with a lease expires even if its TTL was not read
@@ -26,7 +24,7 @@ public record KeyNode(
         boolean isDirectory,
         Optional<Instant> expiration,
         Optional<Duration> ttl,
-        List<KeyNode> nodes,
+
         long modRevision,
         long createRevision,
         long lease,
@@ -35,10 +33,6 @@ public record KeyNode(
     /** The value of the keys by which e3w, a web tool, stores directories. */
     public static final Bytes DIRECTORY_MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
 
-    public KeyNode {
-        nodes = List.copyOf(nodes);
-    }
-
     /** A node without a lease. */
     public KeyNode(
             Key key,
@@ -46,21 +40,19 @@ public record KeyNode(
             boolean isDirectory,
             Optional<Instant> expiration,
             Optional<Duration> ttl,
-            List<KeyNode> nodes,
             long modRevision,
             long createRevision) {
-        this(key, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, 0, 0);
+        this(key, value, isDirectory, expiration, ttl, modRevision, createRevision, 0, 0);
     }
 
     /** A directory without a TTL or revisions. */
     public static KeyNode directory(Key path) {
-        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), 0, 0);
+        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), 0, 0);
     }
 
     /** Returns a copy with another key. */
     public KeyNode at(Key other) {
-        return new KeyNode(
-                other, value, isDirectory, expiration, ttl, nodes, modRevision, createRevision, lease, version);
+        return new KeyNode(other, value, isDirectory, expiration, ttl, modRevision, createRevision, lease, version);
     }
 
     /** Whether this is a marker key, which the tree displays as a directory. */

@@ -12,7 +12,7 @@ public interface Revisions {
         record Complete(List<Event> events) implements Changes {}
 
         /** The changes exceed the bounds or could not be read; only the first key or range is known. */
-        record Incomplete(Action action, Key key, boolean isTooLarge) implements Changes {}
+        record Incomplete(Event.Type type, Key key, boolean isTooLarge) implements Changes {}
     }
 
     /** The ranges that the user may not read, in order. */

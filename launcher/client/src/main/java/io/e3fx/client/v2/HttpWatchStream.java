@@ -19,13 +19,13 @@ final class HttpWatchStream implements WatchStream {
 
     private final Response response;
     private final Reply<Watch> start;
-    private final JsonLines<Event> lines;
+    private final JsonLines<V2Response> lines;
 
     HttpWatchStream(Response response, Watch watch) {
         this.response = response;
         this.start = response.reply(watch);
         response.body().idleTimeout(Optional.empty());
-        this.lines = new JsonLines<>(response, KeysCodec::event);
+        this.lines = new JsonLines<>(response, KeysCodec::response);
     }
 
     @Override
@@ -39,7 +39,7 @@ final class HttpWatchStream implements WatchStream {
             return Optional.empty();
         }
         try {
-            return lines.next();
+            return lines.next().map(V2Response::event);
         } catch (IOException e) {
             boolean closedHere = response.body().isClosed();
             close();

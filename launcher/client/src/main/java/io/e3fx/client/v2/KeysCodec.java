@@ -4,9 +4,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.MalformedException;
-import io.e3fx.client.kv.Action;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,16 +24,16 @@ public final class KeysCodec {
     private KeysCodec() {}
 
     /** Parses a response or a watch event: {@code {"action":..,"node":{..},"prevNode":{..}}}. */
-    static Event event(JsonParser parser) throws IOException {
+    static V2Response response(JsonParser parser) throws IOException {
         var draft = new Object() {
             @Nullable
             Action action;
 
             @Nullable
-            KeyNode node;
+            V2Node node;
 
             @Nullable
-            KeyNode prevNode;
+            V2Node prevNode;
         };
         JsonBody.object(parser, (name, p) -> {
             switch (name) {
@@ -53,14 +50,14 @@ public final class KeysCodec {
         if (draft.action == null || draft.node == null) {
             throw new MalformedException("invalid v2 API response: missing action or node");
         }
-        return new Event(draft.action, draft.node, Optional.ofNullable(draft.prevNode));
+        return new V2Response(draft.action, draft.node, Optional.ofNullable(draft.prevNode));
     }
 
     /** Parses a directory listing, streaming the children instead of retaining them. */
-    static KeyNode listing(JsonParser parser, Consumer<KeyNode> children) throws IOException {
+    static V2Node listing(JsonParser parser, Consumer<V2Node> children) throws IOException {
         var draft = new Object() {
             @Nullable
-            KeyNode node;
+            V2Node node;
         };
         JsonBody.object(parser, (name, p) -> {
             if (name.equals("node")) {
@@ -76,10 +73,10 @@ public final class KeysCodec {
     }
 
     /** Parses a node with all its descendants. */
-    static KeyNode node(JsonParser parser) throws IOException {
-        List<KeyNode> children = new ArrayList<>();
-        KeyNode node = node(parser, children::add);
-        return new KeyNode(
+    static V2Node node(JsonParser parser) throws IOException {
+        List<V2Node> children = new ArrayList<>();
+        V2Node node = node(parser, children::add);
+        return new V2Node(
                 node.key(),
                 node.value(),
                 node.isDirectory(),
@@ -91,7 +88,7 @@ public final class KeysCodec {
     }
 
     /** Parses a node and streams its children. Iterative, because a deep tree could overflow the stack. */
-    private static KeyNode node(JsonParser parser, Consumer<KeyNode> children) throws IOException {
+    private static V2Node node(JsonParser parser, Consumer<V2Node> children) throws IOException {
         JsonBody.expect(parser, JsonToken.START_OBJECT);
         Deque<Draft> open = new ArrayDeque<>();
         Draft draft = new Draft();
@@ -103,7 +100,7 @@ public final class KeysCodec {
                     draft = new Draft();
                 }
                 case END_OBJECT -> {
-                    KeyNode node = draft.build();
+                    V2Node node = draft.build();
                     if (open.isEmpty()) {
                         return node;
                     }
@@ -136,7 +133,7 @@ public final class KeysCodec {
         private boolean directory;
         private Optional<Instant> expiration = Optional.empty();
         private Optional<Duration> ttl = Optional.empty();
-        private final List<KeyNode> nodes = new ArrayList<>();
+        private final List<V2Node> nodes = new ArrayList<>();
         private long modRevision;
         private long createRevision;
 
@@ -161,8 +158,8 @@ public final class KeysCodec {
             }
         }
 
-        KeyNode build() {
-            return new KeyNode(
+        V2Node build() {
+            return new V2Node(
                     Key.of(key), value.map(Bytes::of), directory, expiration, ttl, nodes, modRevision, createRevision);
         }
     }

@@ -29,9 +29,9 @@ record LongPoll(Failover failover) {
     Reply<Optional<Event>> poll(Watch watch, Duration maxWait) throws EtcdException, InterruptedException {
         try (Response response = failover.open(request(watch))) {
             response.body().idleTimeout(Optional.of(maxWait));
-            JsonLines<Event> lines = new JsonLines<>(response, KeysCodec::event);
+            JsonLines<V2Response> lines = new JsonLines<>(response, KeysCodec::response);
             try {
-                Optional<Event> event = lines.next();
+                Optional<Event> event = lines.next().map(V2Response::event);
                 if (event.isEmpty()) {
                     throw new IOException("the member closed the watch");
                 }
@@ -48,7 +48,7 @@ record LongPoll(Failover failover) {
     }
 
     /** See {@link V2Client#await}. */
-    Reply<Event> await(Watch watch) throws EtcdException, InterruptedException {
+    Reply<V2Response> await(Watch watch) throws EtcdException, InterruptedException {
         Watch next = watch;
         int shortLived = 0;
         while (true) {
@@ -60,7 +60,7 @@ record LongPoll(Failover failover) {
                     next = next.from(etcdIndex.getAsLong() + 1);
                 }
                 try {
-                    Optional<Event> event = new JsonLines<>(response, KeysCodec::event).next();
+                    Optional<V2Response> event = new JsonLines<>(response, KeysCodec::response).next();
                     if (event.isPresent()) {
                         return response.reply(event.get());
                     }

@@ -15,7 +15,6 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.Failover;
-import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
@@ -31,9 +30,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.WatchStream;
 import io.e3fx.client.transport.Endpoint;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -111,13 +108,18 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Reads a key, or a directory with its visible children. */
-    public Reply<KeyNode> get(String key, ReadOption... options) throws EtcdException, InterruptedException {
+    public Reply<V2Node> get(String key, ReadOption... options) throws EtcdException, InterruptedException {
         Request request = Request.ofKey(Request.Method.GET, key);
         for (ReadOption option : Arrays.asList(options)) {
             request = request.query(option.parameter(), "true");
         }
         return failover.execute(
-                request, response -> response.json(KeysCodec::event).node());
+                request, response -> response.json(KeysCodec::response).node());
+    }
+
+    /** Reads an entry from the responding member's own store, without a quorum. */
+    public Reply<KeyNode> readSerializable(Key key) throws EtcdException, InterruptedException {
+        return get(key.bytes().text()).map(V2Node::entry);
     }
 
     @Override
@@ -126,10 +128,11 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Reads a key, or a directory whose children are streamed to the listing. */
-    Reply<KeyNode> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
+    Reply<V2Node> list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         return failover.execute(Request.ofDirectory(Request.Method.GET, requestPath(directory)), response -> {
             listing.begin();
-            return response.json(listing::received, parser -> KeysCodec.listing(parser, listing::child));
+            return response.json(
+                    listing::received, parser -> KeysCodec.listing(parser, child -> listing.child(child.entry())));
         });
     }
 
@@ -160,17 +163,17 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Creates or replaces a key without a TTL. */
-    public Reply<Event> set(String key, String value) throws EtcdException, InterruptedException {
+    public Reply<V2Response> set(String key, String value) throws EtcdException, InterruptedException {
         return set(key, value, Ttl.NONE);
     }
 
     /** Creates or replaces a key. {@link Ttl#NONE} removes an existing TTL. */
-    public Reply<Event> set(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> set(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.PUT, key).form("value", value), ttl);
     }
 
     /** Creates a key. Fails with {@link ErrorCode#KEY_EXISTS} if the path exists. */
-    public Reply<Event> create(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> create(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
                         .query("prevExist", "false")
@@ -179,7 +182,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Updates a key. Fails with {@link ErrorCode#KEY_NOT_FOUND} if it does not exist. */
-    public Reply<Event> update(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> update(String key, String value, Ttl ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
                         .query("prevExist", "true")
@@ -188,7 +191,7 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Sets a new TTL on an existing key without changing its value or notifying watchers. */
-    public Reply<Event> refresh(String key, Ttl.Seconds ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> refresh(String key, Ttl.Seconds ttl) throws EtcdException, InterruptedException {
         return write(
                 Request.ofKey(Request.Method.PUT, key)
                         .query("prevExist", "true")
@@ -197,19 +200,19 @@ public final class V2Client implements ClusterClient {
     }
 
     /** Refreshes the TTL if the condition holds, and otherwise fails with {@link ErrorCode#COMPARE_FAILED}. */
-    public Reply<Event> refresh(String key, Ttl.Seconds ttl, Guard.Matches condition)
+    public Reply<V2Response> refresh(String key, Ttl.Seconds ttl, Guard.Matches condition)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.PUT, key, condition).form("refresh", "true"), ttl);
     }
 
     /** Changes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
-    public Reply<Event> compareAndSwap(String key, String value, Guard.Matches condition, Ttl ttl)
+    public Reply<V2Response> compareAndSwap(String key, String value, Guard.Matches condition, Ttl ttl)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.PUT, key, condition).form("value", value), ttl);
     }
 
     /** Deletes a key. Fails with {@link ErrorCode#NOT_A_FILE} for a directory. */
-    public Reply<Event> delete(String key) throws EtcdException, InterruptedException {
+    public Reply<V2Response> delete(String key) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.DELETE, key));
     }
 
@@ -217,29 +220,29 @@ public final class V2Client implements ClusterClient {
      * Deletes a key or an empty directory. Fails with {@link ErrorCode#DIRECTORY_NOT_EMPTY} even if all children are
      * hidden.
      */
-    public Reply<Event> deleteDirectory(String key) throws EtcdException, InterruptedException {
+    public Reply<V2Response> deleteDirectory(String key) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.DELETE, key).query("dir", "true"));
     }
 
     /** Deletes a key, or a directory recursively, including hidden keys. */
-    public Reply<Event> deleteRecursively(String key) throws EtcdException, InterruptedException {
+    public Reply<V2Response> deleteRecursively(String key) throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.DELETE, key).query("recursive", "true"));
     }
 
     /** Removes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
-    public Reply<Event> compareAndDelete(String key, Guard.Matches condition)
+    public Reply<V2Response> compareAndDelete(String key, Guard.Matches condition)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.DELETE, key, condition));
     }
 
     /** Creates a key in a directory, named after the cluster's next index and padded to 20 digits. */
-    public Reply<Event> createInOrder(String directory, String value, Ttl ttl)
+    public Reply<V2Response> createInOrder(String directory, String value, Ttl ttl)
             throws EtcdException, InterruptedException {
         return write(Request.ofKey(Request.Method.POST, directory).form("value", value), ttl);
     }
 
     /** Creates a directory. Fails with {@link ErrorCode#KEY_EXISTS} if the path exists. */
-    public Reply<Event> mkdir(String key, Ttl ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> mkdir(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key).query("prevExist", "false"), ttl);
     }
 
@@ -247,12 +250,12 @@ public final class V2Client implements ClusterClient {
      * Creates a directory, replacing any key with that name. Fails with {@link ErrorCode#NOT_A_FILE} if the directory
      * exists.
      */
-    public Reply<Event> setDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> setDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key), ttl);
     }
 
     /** Sets or removes the TTL of an existing directory. */
-    public Reply<Event> updateDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
+    public Reply<V2Response> updateDirectory(String key, Ttl ttl) throws EtcdException, InterruptedException {
         return write(directory(key).query("prevExist", "true"), ttl);
     }
 
@@ -273,7 +276,7 @@ public final class V2Client implements ClusterClient {
      *
      * @throws UnavailableException if no endpoint accepts the watch, or it is repeatedly closed immediately
      */
-    public Reply<Event> await(Watch watch) throws EtcdException, InterruptedException {
+    public Reply<V2Response> await(Watch watch) throws EtcdException, InterruptedException {
         return new LongPoll(failover).await(watch);
     }
 
@@ -383,27 +386,14 @@ public final class V2Client implements ClusterClient {
         }
     }
 
-    /** Parses the event in a response; absent if the request failed or was not for a key, or the body was truncated. */
-    public static Optional<Event> event(RawReply reply) {
-        byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
-        if (!reply.isSuccess() || bytes.length == 0) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(JsonBody.read(new ByteArrayInputStream(bytes), bytes.length, KeysCodec::event));
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-    }
-
-    private Reply<Event> write(Request request, Ttl ttl) throws EtcdException, InterruptedException {
+    private Reply<V2Response> write(Request request, Ttl ttl) throws EtcdException, InterruptedException {
         return write(ttl.time()
                 .map(time -> request.form("ttl", Long.toString(time.seconds())))
                 .orElseGet(request::withForm));
     }
 
-    private Reply<Event> write(Request request) throws EtcdException, InterruptedException {
-        return failover.execute(request, response -> response.json(KeysCodec::event));
+    private Reply<V2Response> write(Request request) throws EtcdException, InterruptedException {
+        return failover.execute(request, response -> response.json(KeysCodec::response));
     }
 
     /** A role for {@code /app/*} permits listing and watching {@code /app/}, but not {@code /app}. */

@@ -8,7 +8,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
@@ -51,8 +50,9 @@ final class V2Keys implements KeyAccess {
     @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         try {
-            Reply<KeyNode> reply = retries.read(() -> client.list(directory, listing));
-            return new Lookup(Optional.of(reply.value()), reply.etcdIndex().orElse(0));
+            Reply<V2Node> reply = retries.read(() -> client.list(directory, listing));
+            return new Lookup(
+                    Optional.of(reply.value().entry()), reply.etcdIndex().orElse(0));
         } catch (RejectedException rejected) {
             if (!isMissing(rejected.error())) {
                 throw rejected;
@@ -89,7 +89,7 @@ final class V2Keys implements KeyAccess {
         boolean isRepeatable = write.isGuarded() && !(write instanceof Write.SetTtl) && since.isPresent();
         try {
             return new WriteOutcome.Applied(retries.write(
-                    () -> send(write).value(),
+                    () -> send(write).value().event(),
                     _ -> true,
                     () -> since.isPresent() ? findEvent(write, since.get()) : Optional.empty(),
                     isRepeatable));
@@ -107,7 +107,7 @@ final class V2Keys implements KeyAccess {
         new SingleWrites(this, isStopped, listener).apply(mutation, maxInFlight, scheduler);
     }
 
-    private Reply<Event> send(Write write) throws EtcdException, InterruptedException {
+    private Reply<V2Response> send(Write write) throws EtcdException, InterruptedException {
         if (!write.key().bytes().isText() || !write.value().isText()) {
             throw V2Client.unsupported("the v2 API cannot store binary keys or values");
         }
@@ -187,12 +187,12 @@ final class V2Keys implements KeyAccess {
     /** An identical write by another client also counts. */
     private static boolean mayHaveCaused(Write write, Event event) {
         KeyNode node = event.node();
-        if (!node.key().equals(write.key()) || event.action().isRemoval() != write.isDelete()) {
+        if (!node.key().equals(write.key()) || event.isDelete() != write.isDelete()) {
             return false;
         }
         return switch (write) {
             case Write.Put put -> node.value().equals(Optional.of(put.value()));
-            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _ -> event.action() != Action.EXPIRE;
+            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _ -> !event.isExpiry();
             case Write.Extension _ -> node.isDirectory();
             case Write.Append _, Write.SetTtl _ -> false;
         };

@@ -2,7 +2,6 @@ package io.e3fx.client.v3;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -83,7 +82,7 @@ final class EmptyDirectories {
         List<Event> events = new ArrayList<>();
         for (Key directory : empty) {
             shown.remove(directory);
-            events.add(new Event(Action.DELETE, Pairs.directory(directory, revision), Optional.empty()));
+            events.add(Event.delete(Pairs.directory(directory, revision), Optional.empty()));
             sameName.getOrDefault(directory, List.of()).stream()
                     .flatMap(response -> response.getKvsList().stream())
                     .forEach(pair -> events.add(uncovered(directory, pair, revision)));
@@ -94,7 +93,7 @@ final class EmptyDirectories {
 
     private static Event uncovered(Key path, KeyValue pair, long revision) {
         KeyValue now = pair.toBuilder().setModRevision(revision).build();
-        return new Event(Action.SET, Pairs.key(path, now), Optional.empty());
+        return Event.put(Pairs.key(path, now), Optional.empty());
     }
 
     /** Reads the permitted parts of one range per directory. */

@@ -52,7 +52,6 @@ final class KeyExpirations {
                 node.isDirectory(),
                 ttl.map(calls.scheduler().instant()::plus),
                 ttl,
-                node.nodes(),
                 node.modRevision(),
                 node.createRevision(),
                 node.lease(),

@@ -8,7 +8,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Revisions.Changes;
 import io.e3fx.client.kv.Subtree;
@@ -84,7 +83,7 @@ final class RevisionReads {
             }
             return changes(ranges);
         } catch (EtcdException failure) {
-            return new Changes.Incomplete(Action.DELETE, directory, failure instanceof TooLargeException);
+            return new Changes.Incomplete(Event.Type.DELETE, directory, failure instanceof TooLargeException);
         }
     }
 
@@ -96,12 +95,12 @@ final class RevisionReads {
             return new Changes.Complete(List.of());
         }
         List<ByteRange> ranges = writes.stream().map(RevisionReads::range).toList();
-        Action action = writes.getFirst().hasRequestPut() ? Action.SET : Action.DELETE;
+        Event.Type type = writes.getFirst().hasRequestPut() ? Event.Type.PUT : Event.Type.DELETE;
         Key first = calls.path(ranges.getFirst().from());
         try {
             return changes(ranges);
         } catch (EtcdException failure) {
-            return new Changes.Incomplete(action, first, failure instanceof TooLargeException);
+            return new Changes.Incomplete(type, first, failure instanceof TooLargeException);
         }
     }
 

@@ -7,7 +7,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
@@ -217,7 +216,7 @@ final class V3Keys implements KeyAccess, Revisions {
 
     private static Changes interrupted(Key key) {
         Thread.currentThread().interrupt();
-        return new Changes.Incomplete(Action.DELETE, key, false);
+        return new Changes.Incomplete(Event.Type.DELETE, key, false);
     }
 
     @Override
@@ -268,7 +267,7 @@ final class V3Keys implements KeyAccess, Revisions {
         Optional<KeyNode> previous = event.prevNode().isPresent()
                 ? Optional.of(withTtl(event.prevNode().get(), expirations))
                 : Optional.empty();
-        return new Event(event.action(), node, previous);
+        return event.withNodes(node, previous);
     }
 
     private static KeyNode withTtl(KeyNode node, KeyExpirations expirations) throws InterruptedException {

@@ -6,7 +6,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ class KeyNodeTest {
                 false,
                 Optional.of(Instant.EPOCH),
                 Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),
-                List.of(),
                 1,
                 1);
         assertThat(node.sameTtl()).isEqualTo(new Ttl.Seconds(1));

@@ -7,9 +7,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.JsonBody;
 import io.e3fx.client.http.MalformedException;
-import io.e3fx.client.kv.Action;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,16 +25,17 @@ class KeysCodecTest {
 
     @Test
     void parsesSetEventWithPreviousNode() throws IOException {
-        Event event = read("{\"action\":\"set\",\"node\":{\"key\":\"/foo\",\"value\":\"b\",\"modifiedIndex\":9,"
+        V2Response event = read("{\"action\":\"set\",\"node\":{\"key\":\"/foo\",\"value\":\"b\",\"modifiedIndex\":9,"
                 + "\"createdIndex\":9},\"prevNode\":{\"key\":\"/foo\",\"value\":\"a\",\"modifiedIndex\":8,"
                 + "\"createdIndex\":7}}\n");
 
-        assertThat(event).isEqualTo(new Event(Action.SET, key("/foo", "b", 9, 9), Optional.of(key("/foo", "a", 8, 7))));
+        assertThat(event)
+                .isEqualTo(new V2Response(Action.SET, key("/foo", "b", 9, 9), Optional.of(key("/foo", "a", 8, 7))));
     }
 
     @Test
     void expirationAndTtlAreRead() throws IOException {
-        Event event = read(
+        V2Response event = read(
                 "{\"action\":\"create\",\"node\":{\"key\":\"/t\",\"value\":\"\","
                         + "\"expiration\":\"2026-01-02T03:04:05.123456789Z\",\"ttl\":7,\"modifiedIndex\":9,\"createdIndex\":9}}");
 
@@ -48,7 +46,7 @@ class KeysCodecTest {
 
     @Test
     void rootHasNeitherKeyNorIndexes() throws IOException {
-        Event event = read("{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":[{\"key\":\"/a\",\"value\":\"1\","
+        V2Response event = read("{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":[{\"key\":\"/a\",\"value\":\"1\","
                 + "\"modifiedIndex\":4,\"createdIndex\":3}]}}");
 
         assertThat(event.node()).isEqualTo(directory("/", List.of(key("/a", "1", 4, 3)), 0));
@@ -56,13 +54,13 @@ class KeysCodecTest {
 
     @Test
     void preservesChildOrderAndNesting() throws IOException {
-        Event event = read("{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":["
+        V2Response event = read("{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"nodes\":["
                 + "{\"key\":\"/d/b\",\"dir\":true,\"nodes\":[{\"key\":\"/d/b/x\",\"value\":\"1\",\"modifiedIndex\":5,"
                 + "\"createdIndex\":5}],\"modifiedIndex\":5,\"createdIndex\":5},"
                 + "{\"key\":\"/d/a\",\"dir\":true,\"modifiedIndex\":6,\"createdIndex\":6}],"
                 + "\"modifiedIndex\":5,\"createdIndex\":5}}");
 
-        KeyNode b = directory("/d/b", List.of(key("/d/b/x", "1", 5, 5)), 5);
+        V2Node b = directory("/d/b", List.of(key("/d/b/x", "1", 5, 5)), 5);
         assertThat(event.node()).isEqualTo(directory("/d", List.of(b, directory("/d/a", List.of(), 6)), 5));
     }
 
@@ -74,7 +72,7 @@ class KeysCodecTest {
         json.append("{\"key\":\"/leaf\",\"value\":\"v\",\"modifiedIndex\":1,\"createdIndex\":1}");
         json.repeat("]}", depth).append("}");
 
-        KeyNode node = read(json.toString()).node();
+        V2Node node = read(json.toString()).node();
 
         int seen = 0;
         while (node.isDirectory()) {
@@ -87,8 +85,9 @@ class KeysCodecTest {
 
     @Test
     void parsesGoEscapesAndReplacementCharacters() throws IOException {
-        Event event = read("{\"action\":\"get\",\"node\":{\"key\":\"/\\u003ca\\u0026\\ufffd\",\"value\":\"\\u0000\\n😀"
-                + "\\u2028\",\"modifiedIndex\":1,\"createdIndex\":1}}");
+        V2Response event =
+                read("{\"action\":\"get\",\"node\":{\"key\":\"/\\u003ca\\u0026\\ufffd\",\"value\":\"\\u0000\\n😀"
+                        + "\\u2028\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
         assertThat(event.node()).isEqualTo(key("/<a&\ufffd", "\0\n😀\u2028", 1, 1));
     }
@@ -100,14 +99,14 @@ class KeysCodecTest {
         body.write(0xff);
         body.write("\",\"modifiedIndex\":1,\"createdIndex\":1}}".getBytes(StandardCharsets.UTF_8));
 
-        Event event = JsonBody.read(new ByteArrayInputStream(body.toByteArray()), ENOUGH, KeysCodec::event);
+        V2Response event = JsonBody.read(new ByteArrayInputStream(body.toByteArray()), ENOUGH, KeysCodec::response);
 
         assertThat(event.node().value()).contains(Bytes.of("a\ufffd"));
     }
 
     @Test
     void skipsUnknownFields() throws IOException {
-        Event event = read("{\"x\":{\"y\":[1]},\"action\":\"delete\",\"node\":{\"z\":[{}],\"key\":\"/k\","
+        V2Response event = read("{\"x\":{\"y\":[1]},\"action\":\"delete\",\"node\":{\"z\":[{}],\"key\":\"/k\","
                 + "\"modifiedIndex\":2,\"createdIndex\":1}}");
 
         assertThat(event.action()).isEqualTo(Action.DELETE);
@@ -142,20 +141,21 @@ class KeysCodecTest {
     void enforcesBodySizeLimit() throws IOException {
         byte[] body = "{\"action\":\"get\",\"node\":{\"key\":\"/k\"}}".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(JsonBody.read(new ByteArrayInputStream(body), body.length, KeysCodec::event)
+        assertThat(JsonBody.read(new ByteArrayInputStream(body), body.length, KeysCodec::response)
                         .action())
                 .isEqualTo(Action.GET);
-        assertThatThrownBy(() -> JsonBody.read(new ByteArrayInputStream(body), body.length - 1, KeysCodec::event))
+        assertThatThrownBy(() -> JsonBody.read(new ByteArrayInputStream(body), body.length - 1, KeysCodec::response))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("limit");
     }
 
-    private static Event read(String json) throws IOException {
-        return JsonBody.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), ENOUGH, KeysCodec::event);
+    private static V2Response read(String json) throws IOException {
+        return JsonBody.read(
+                new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), ENOUGH, KeysCodec::response);
     }
 
-    private static KeyNode key(String key, String value, long modRevision, long createRevision) {
-        return new KeyNode(
+    private static V2Node key(String key, String value, long modRevision, long createRevision) {
+        return new V2Node(
                 Key.of(key),
                 Optional.of(Bytes.of(value)),
                 false,
@@ -166,8 +166,7 @@ class KeysCodecTest {
                 createRevision);
     }
 
-    private static KeyNode directory(String key, List<KeyNode> nodes, long index) {
-        return new KeyNode(
-                Key.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
+    private static V2Node directory(String key, List<V2Node> nodes, long index) {
+        return new V2Node(Key.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), nodes, index, index);
     }
 }

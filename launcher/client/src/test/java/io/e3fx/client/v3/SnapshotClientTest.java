@@ -8,7 +8,6 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.Watch;
@@ -75,7 +74,7 @@ class SnapshotClientTest {
 
         assertThat(coverage).isEqualTo(new Coverage(4, 5, true, true));
         assertThat(events).hasSize(6);
-        assertThat(events.getLast().action()).isEqualTo(Action.DELETE);
+        assertThat(events.getLast().label()).isEqualTo("delete");
         assertThat(client.past(Key.of("/none"), Watch.Scope.SUBTREE, 100, events::add)
                         .isConfirmed())
                 .isTrue();

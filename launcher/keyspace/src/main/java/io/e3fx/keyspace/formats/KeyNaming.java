@@ -99,7 +99,6 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     }
 
     private static KeyNode node(Key path, FileEntry entry, Instant now) {
-        return new KeyNode(
-                path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), List.of(), 0, 0);
+        return new KeyNode(path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), 0, 0);
     }
 }

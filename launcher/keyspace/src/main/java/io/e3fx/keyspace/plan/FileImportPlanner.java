@@ -108,6 +108,6 @@ public final class FileImportPlanner {
     }
 
     private static KeyNode node(Key key, Optional<Bytes> value) {
-        return new KeyNode(key, value, value.isEmpty(), Optional.empty(), Optional.empty(), List.of(), 0, 0);
+        return new KeyNode(key, value, value.isEmpty(), Optional.empty(), Optional.empty(), 0, 0);
     }
 }

@@ -2,9 +2,7 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.KeyTally;
@@ -26,7 +24,7 @@ import java.util.Optional;
  */
 public record Change(
         Instant at,
-        Action action,
+        Event.Type type,
         Key key,
         Optional<KeyNode> before,
         Optional<KeyNode> after,
@@ -49,7 +47,7 @@ public record Change(
             if (rejection.equals(Optional.of(UndoRejection.OUTCOME_UNKNOWN))) {
                 return Kind.NO_RESPONSE;
             }
-            return action.isRemoval() ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
+            return type == Event.Type.DELETE ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
         }
         if (after.isEmpty()) {
             return before.get().isDirectory() ? Kind.DIRECTORY_DELETED : Kind.KEY_DELETED;
@@ -63,13 +61,13 @@ public record Change(
 
     /** Creates a change from the response to a write. */
     static Change of(Event event, Instant at) {
-        boolean isRemoval = event.action().isRemoval();
+        boolean isRemoval = event.isDelete();
         boolean isOtherKind = !isRemoval
                 && event.prevNode().isPresent()
                 && event.prevNode().get().isDirectory() != event.node().isDirectory();
         return new Change(
                 at,
-                event.action(),
+                event.type(),
                 event.node().key(),
                 event.prevNode(),
                 isRemoval ? Optional.empty() : Optional.of(event.node()),
@@ -85,7 +83,7 @@ public record Change(
         return captured.nodes().stream()
                 .map(node -> new Change(
                         at,
-                        event.action(),
+                        event.type(),
                         node.key(),
                         Optional.of(node),
                         Optional.empty(),
@@ -96,13 +94,13 @@ public record Change(
 
     /** Creates the change for a write whose outcome is unknown. */
     static Change unknown(Write write, Instant at) {
-        return unknown(action(write), write.key(), at);
+        return unknown(write.isDelete() ? Event.Type.DELETE : Event.Type.PUT, write.key(), at);
     }
 
     /** Creates the change for a raw request whose outcome is unknown. */
-    static Change unknown(Action action, Key key, Instant at) {
+    static Change unknown(Event.Type type, Key key, Instant at) {
         return new Change(
-                at, action, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
+                at, type, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
     }
 
     /** Returns the write that reproduces this change from the previous state; absent if neither state is known. */
@@ -134,7 +132,7 @@ public record Change(
     }
 
     Change withRejection(UndoRejection reason) {
-        return new Change(at, action, key, before, after, modRevision, Optional.of(reason));
+        return new Change(at, type, key, before, after, modRevision, Optional.of(reason));
     }
 
     /** Estimates memory use as the size of the key and both values, in bytes. */
@@ -144,19 +142,5 @@ public record Change(
 
     private static long size(Optional<KeyNode> node) {
         return node.flatMap(KeyNode::value).map(Bytes::size).orElse(0);
-    }
-
-    private static Action action(Write write) {
-        boolean isCompared = write.guard() instanceof Guard.Matches;
-        if (write.isDelete()) {
-            return isCompared ? Action.COMPARE_AND_DELETE : Action.DELETE;
-        }
-        if (write instanceof Write.SetTtl || write.guard().equals(Guard.PRESENT)) {
-            return Action.UPDATE;
-        }
-        if (write instanceof Write.Append || write.guard().equals(Guard.ABSENT)) {
-            return Action.CREATE;
-        }
-        return isCompared ? Action.COMPARE_AND_SWAP : Action.SET;
     }
 }

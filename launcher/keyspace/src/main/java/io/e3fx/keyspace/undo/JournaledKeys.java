@@ -5,7 +5,6 @@ import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
@@ -17,7 +16,6 @@ import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.v2.V2Client;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
@@ -189,16 +187,15 @@ public final class JournaledKeys implements KeyAccess {
                     !(failure instanceof EtcdException known) || known.is(EtcdException.Reason.OUTCOME_UNKNOWN);
             if (isUnknown && RawWrites.isV2Write(request)) {
                 recordRequest(
-                        List.of(Change.unknown(RawWrites.action(request), RawWrites.key(request), clock.instant())));
+                        List.of(Change.unknown(RawWrites.type(request), RawWrites.key(request), clock.instant())));
             }
             throw failure;
         }
     }
 
     private void recordReply(RawRequest request, RawReply reply) {
-        if (RawWrites.isV2Write(request)) {
-            V2Client.event(reply).ifPresent(this::recordV2);
-        } else if (isWrittenByV3(request, reply)) {
+        RawWrites.event(request, reply).ifPresent(this::recordV2);
+        if (isWrittenByV3(request, reply)) {
             Matcher header = REVISION.matcher(reply.body());
             if (header.find()) {
                 long revision = Long.parseLong(header.group(1));
@@ -248,10 +245,10 @@ public final class JournaledKeys implements KeyAccess {
         return switch (changes) {
             case Changes.Complete(List<Event> events) ->
                 events.stream().map(event -> Change.of(event, now)).toList();
-            case Changes.Incomplete(Action action, Key key, boolean isTooLarge) ->
+            case Changes.Incomplete(Event.Type type, Key key, boolean isTooLarge) ->
                 List.of(new Change(
                         now,
-                        action,
+                        type,
                         key,
                         Optional.empty(),
                         Optional.empty(),

@@ -191,10 +191,7 @@ public final class UndoRun implements Job {
             int item = item(items, write);
             completed.add(item);
             next = next.markApplied(
-                    entry.number(),
-                    item,
-                    direction,
-                    event.action().isRemoval() ? Optional.empty() : Optional.of(event.node()));
+                    entry.number(), item, direction, event.isDelete() ? Optional.empty() : Optional.of(event.node()));
         }
         return next;
     }

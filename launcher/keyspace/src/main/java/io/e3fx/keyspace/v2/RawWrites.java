@@ -1,8 +1,11 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
-import io.e3fx.client.kv.Action;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.v2.V2Response;
+import java.util.Optional;
 
 /** Parses raw requests that write v2 keys. */
 public final class RawWrites {
@@ -15,8 +18,13 @@ public final class RawWrites {
         return !request.isRead() && request.path().startsWith(KEYS);
     }
 
-    public static Action action(RawRequest write) {
-        return write.method().equals("DELETE") ? Action.DELETE : Action.SET;
+    /** The change that a request made; absent unless it was a successful v2 write. */
+    public static Optional<Event> event(RawRequest request, RawReply reply) {
+        return isV2Write(request) ? V2Response.parse(reply).map(V2Response::event) : Optional.empty();
+    }
+
+    public static Event.Type type(RawRequest write) {
+        return write.method().equals("DELETE") ? Event.Type.DELETE : Event.Type.PUT;
     }
 
     public static Key key(RawRequest write) {

@@ -60,8 +60,8 @@ class ExportAdapterTest {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 Key key = name.equals("/a") ? Key.of(name).own() : Key.of(name);
-                source.entry(new KeyNode(
-                        key, Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), List.of(), 1, 1));
+                source.entry(
+                        new KeyNode(key, Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), 1, 1));
             }
             assertThat(names(Exports.contents(ExportAdapter.fit(source, FileFormat.FLAT_JSON, '/'))))
                     .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");

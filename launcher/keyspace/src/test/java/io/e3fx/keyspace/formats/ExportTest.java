@@ -40,16 +40,7 @@ class ExportTest {
     void warnsOfLeaseWithUnknownTtl() {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
             source.entry(new KeyNode(
-                    Key.of("/a"),
-                    Optional.of(Bytes.of("v")),
-                    false,
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    1,
-                    1,
-                    7,
-                    1));
+                    Key.of("/a"), Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), 1, 1, 7, 1));
             assertThat(source.losses().names()).containsEntry(Loss.TTL, List.of("/a"));
         }
     }

@@ -22,8 +22,7 @@ final class Exports {
         try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
             for (FileEntry entry : entries) {
                 Key key = Key.of(directory.prefix().concat(entry.name()), separator);
-                source.entry(new KeyNode(
-                        key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), List.of(), 1, 1));
+                source.entry(new KeyNode(key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), 1, 1));
             }
             return ExportAdapter.fit(source, format, separator);
         }

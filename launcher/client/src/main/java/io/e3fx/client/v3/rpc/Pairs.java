@@ -3,11 +3,9 @@ package io.e3fx.client.v3.rpc;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.Action;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.messages.KeyValue;
-import java.util.List;
 import java.util.Optional;
 
 /** Converts v3 key-values and events to the model that both APIs share. Stateless. */
@@ -50,7 +48,6 @@ public final class Pairs {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(),
                 pair.getModRevision(),
                 pair.getCreateRevision(),
                 pair.getLease(),
@@ -62,23 +59,24 @@ public final class Pairs {
         KeyValue pair = event.getKv();
         Optional<KeyNode> before = event.hasPrevKv() ? Optional.of(key(path, event.getPrevKv())) : Optional.empty();
         if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
-            return new Event(Action.DELETE, withoutValue(path, pair), before);
+            return Event.delete(withoutValue(path, pair), before);
         }
         boolean isNew = pair.getCreateRevision() == pair.getModRevision();
-        return new Event(isNew ? Action.CREATE : Action.SET, key(path, pair), before);
+        return isNew ? Event.create(key(path, pair)) : Event.put(key(path, pair), before);
     }
 
     /** The change of a key between two states, without TTLs. The mark of a directory is an ordinary key here. */
     public static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
         Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
         if (after.isPresent()) {
-            return new Event(before.isPresent() ? Action.SET : Action.CREATE, withValue(path, after.get()), previous);
+            KeyNode node = withValue(path, after.get());
+            return before.isPresent() ? Event.put(node, previous) : Event.create(node);
         }
         KeyValue gone = KeyValue.newBuilder()
                 .setModRevision(revision)
                 .setCreateRevision(before.map(KeyValue::getCreateRevision).orElse(0L))
                 .build();
-        return new Event(Action.DELETE, withoutValue(path, gone), previous);
+        return Event.delete(withoutValue(path, gone), previous);
     }
 
     /** A key with its value, even if that is a directory marker. */
@@ -88,6 +86,6 @@ public final class Pairs {
 
     /** Creates the node of a directory, which exists only while there are keys below it. */
     public static KeyNode directory(Key path, long revision) {
-        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), List.of(), revision, 0);
+        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), revision, 0);
     }
 }

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Node;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
@@ -66,7 +66,7 @@ final class CtlLsCommand implements Callable<Integer> {
                 options.add(ReadOption.QUORUM);
             }
             String key = arguments.isEmpty() ? "/" : arguments.getFirst();
-            Reply<KeyNode> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            Reply<V2Node> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
             ctl.output().listing(reply, slash ? Output.Slash.AFTER_DIRECTORIES : Output.Slash.NONE);
             return CtlExitCode.OK;
         });

@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.client.v2.V2Node;
+import io.e3fx.client.v2.V2Response;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
@@ -65,7 +65,7 @@ final class ExecWatchCommand implements Callable<Integer> {
             List<String> program = arguments.subList(1, arguments.size());
             try (UntilInterrupted _ = new UntilInterrupted(ctl.console())) {
                 while (true) {
-                    Event event = session.client().await(next).value();
+                    V2Response event = session.client().await(next).value();
                     next = next.from(event.node().modRevision() + 1);
                     if (event.node().isDirectory()) {
                         ctl.console().err().println("Ignored dir " + Output.key(event.node()) + " change");
@@ -79,8 +79,8 @@ final class ExecWatchCommand implements Callable<Integer> {
         });
     }
 
-    private void run(List<String> program, Event event) throws CtlException, InterruptedException {
-        KeyNode node = event.node();
+    private void run(List<String> program, V2Response event) throws CtlException, InterruptedException {
+        V2Node node = event.node();
         ProcessBuilder builder = new ProcessBuilder(program);
         permits.acquire();
         try {

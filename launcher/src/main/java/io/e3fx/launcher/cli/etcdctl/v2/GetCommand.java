@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.ReadOption;
+import io.e3fx.client.v2.V2Node;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
@@ -48,7 +48,7 @@ final class GetCommand implements Callable<Integer> {
             if (quorum) {
                 options.add(ReadOption.QUORUM);
             }
-            Reply<KeyNode> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            Reply<V2Node> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
             if (reply.value().isDirectory()) {
                 ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
                 return CtlExitCode.FAILED;

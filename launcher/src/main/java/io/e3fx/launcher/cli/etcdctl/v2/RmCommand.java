@@ -2,9 +2,9 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.client.v2.V2Response;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
@@ -68,7 +68,7 @@ final class RmCommand implements Callable<Integer> {
     }
 
     /** With a condition, a member ignores the other flags and rejects a directory. */
-    private Reply<Event> remove(V2Client client, String key, Optional<Guard.Matches> condition)
+    private Reply<V2Response> remove(V2Client client, String key, Optional<Guard.Matches> condition)
             throws EtcdException, InterruptedException {
         if (condition.isPresent()) {
             return client.compareAndDelete(key, condition.get());

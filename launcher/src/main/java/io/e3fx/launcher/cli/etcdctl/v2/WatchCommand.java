@@ -1,8 +1,8 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
+import io.e3fx.client.v2.V2Response;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
@@ -55,7 +55,7 @@ final class WatchCommand implements Callable<Integer> {
             try (UntilInterrupted _ = new UntilInterrupted(ctl.console())) {
                 boolean isDone = false;
                 while (!isDone) {
-                    Reply<Event> reply = session.client().await(next);
+                    Reply<V2Response> reply = session.client().await(next);
                     next = next.from(reply.value().node().modRevision() + 1);
                     if (!reply.value().node().isDirectory()) {
                         print(reply);
@@ -69,9 +69,9 @@ final class WatchCommand implements Callable<Integer> {
         });
     }
 
-    private void print(Reply<Event> reply) {
+    private void print(Reply<V2Response> reply) {
         if (options.isRecursive()) {
-            Event event = reply.value();
+            V2Response event = reply.value();
             ctl.console().out().println("[" + event.action().wireName() + "] " + Output.key(event.node()));
         }
         ctl.output().changed(reply);

@@ -1,7 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v2.session;
 
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.V2Node;
+import io.e3fx.client.v2.V2Response;
 import io.e3fx.json.JsonStyle;
 import io.e3fx.text.GoFormat;
 import java.util.Optional;
@@ -11,13 +11,13 @@ final class JsonOutput {
 
     private JsonOutput() {}
 
-    static String response(Event event) {
+    static String response(V2Response event) {
         StringBuilder json = new StringBuilder();
         json.append("{\"action\":").append(JsonStyle.GO.write(event.action().wireName()));
         json.append(",\"node\":");
         node(event.node(), json);
         json.append(",\"prevNode\":");
-        Optional<KeyNode> prevNode = event.prevNode();
+        Optional<V2Node> prevNode = event.prevNode();
         if (prevNode.isPresent()) {
             node(prevNode.get(), json);
         } else {
@@ -27,7 +27,7 @@ final class JsonOutput {
     }
 
     // Recursion is safe: a key must fit into a 4 KB request line, so a tree has at most 2,000 levels.
-    private static void node(KeyNode node, StringBuilder json) {
+    private static void node(V2Node node, StringBuilder json) {
         json.append("{\"key\":").append(JsonStyle.GO.write(Output.key(node)));
         if (node.isDirectory()) {
             json.append(",\"dir\":true");
@@ -38,7 +38,7 @@ final class JsonOutput {
             json.append("null");
         } else {
             char separator = '[';
-            for (KeyNode child : node.nodes()) {
+            for (V2Node child : node.nodes()) {
                 json.append(separator);
                 node(child, json);
                 separator = ',';

@@ -2,9 +2,9 @@ package io.e3fx.launcher.cli.etcdctl.v2.session;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.Action;
-import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v2.Action;
+import io.e3fx.client.v2.V2Node;
+import io.e3fx.client.v2.V2Response;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.BufferedOutputStream;
 import java.io.PrintStream;
@@ -31,46 +31,46 @@ public record Output(Console console, String format) {
     }
 
     /** Prints a key that was read. */
-    public void read(Reply<KeyNode> reply) {
-        response(reply.map(node -> new Event(Action.GET, node, Optional.empty())));
+    public void read(Reply<V2Node> reply) {
+        response(reply.map(node -> new V2Response(Action.GET, node, Optional.empty())));
     }
 
     /** Prints a change. */
-    public void changed(Reply<Event> reply) {
+    public void changed(Reply<V2Response> reply) {
         response(reply);
     }
 
     /** Prints a change. The simple format omits changes to directories. */
-    public void changedKey(Reply<Event> reply) {
+    public void changedKey(Reply<V2Response> reply) {
         if (!isSimple() || !reply.value().node().isDirectory()) {
             response(reply);
         }
     }
 
     /** Prints a change to a directory, except in the simple format. */
-    public void changedDirectory(Reply<Event> reply) {
+    public void changedDirectory(Reply<V2Response> reply) {
         if (!isSimple()) {
             response(reply);
         }
     }
 
     /** Prints all keys under a directory, or the key itself if the node is not a directory. */
-    public void listing(Reply<KeyNode> reply, Slash slash) {
+    public void listing(Reply<V2Node> reply, Slash slash) {
         if (!isSimple()) {
             read(reply);
             return;
         }
         PrintStream out =
                 new PrintStream(new BufferedOutputStream(console.out(), BUFFER_BYTES), false, StandardCharsets.UTF_8);
-        KeyNode root = reply.value();
-        Deque<KeyNode> next = new ArrayDeque<>();
+        V2Node root = reply.value();
+        Deque<V2Node> next = new ArrayDeque<>();
         if (root.isDirectory()) {
             root.nodes().reversed().forEach(next::push);
         } else {
             out.println(key(root));
         }
         while (!next.isEmpty()) {
-            KeyNode node = next.pop();
+            V2Node node = next.pop();
             boolean hasSlash = node.isDirectory() && slash == Slash.AFTER_DIRECTORIES;
             out.println(hasSlash ? key(node) + "/" : key(node));
             node.nodes().reversed().forEach(next::push);
@@ -85,16 +85,16 @@ public record Output(Console console, String format) {
     }
 
     /** Returns the key as etcdctl prints it, which is empty for the root. */
-    public static String key(KeyNode node) {
+    public static String key(V2Node node) {
         return node.key().bytes().text();
     }
 
     /** The value; empty for a directory. */
-    public static String value(KeyNode node) {
+    public static String value(V2Node node) {
         return node.value().map(Bytes::text).orElse("");
     }
 
-    private void response(Reply<Event> reply) {
+    private void response(Reply<V2Response> reply) {
         switch (format) {
             case SIMPLE -> simple(reply.value());
             case "extended" -> extended(reply);
@@ -103,14 +103,14 @@ public record Output(Console console, String format) {
         }
     }
 
-    private void simple(Event event) {
+    private void simple(V2Response event) {
         console.out()
                 .println(event.action() == Action.DELETE ? "PrevNode.Value: " + prevValue(event) : value(event.node()));
     }
 
-    private void extended(Reply<Event> reply) {
-        Event event = reply.value();
-        KeyNode node = event.node();
+    private void extended(Reply<V2Response> reply) {
+        V2Response event = reply.value();
+        V2Node node = event.node();
         StringBuilder text = new StringBuilder();
         text.append("Key: ").append(key(node)).append('\n');
         text.append("Created-Index: ").append(node.createRevision()).append('\n');
@@ -129,7 +129,7 @@ public record Output(Console console, String format) {
         console.out().flush();
     }
 
-    private static String prevValue(Event event) {
+    private static String prevValue(V2Response event) {
         return event.prevNode().map(Output::value).orElse("");
     }
 }

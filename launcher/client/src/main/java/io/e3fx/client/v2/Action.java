@@ -1,5 +1,6 @@
-package io.e3fx.client.kv;
+package io.e3fx.client.v2;
 
+import io.e3fx.client.kv.Event;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -25,16 +26,15 @@ public enum Action {
         return wireName;
     }
 
-    /** Whether the node is gone afterwards. */
-    public boolean isRemoval() {
+    Event.Type type() {
         return switch (this) {
-            case DELETE, COMPARE_AND_DELETE, EXPIRE -> true;
-            case GET, SET, CREATE, UPDATE, COMPARE_AND_SWAP -> false;
+            case DELETE, COMPARE_AND_DELETE, EXPIRE -> Event.Type.DELETE;
+            case GET, SET, CREATE, UPDATE, COMPARE_AND_SWAP -> Event.Type.PUT;
         };
     }
 
     /** The action with this name in the v2 API; absent for an unknown name. */
-    public static Optional<Action> ofWireName(String name) {
+    static Optional<Action> ofWireName(String name) {
         return Arrays.stream(values())
                 .filter(action -> action.wireName.equals(name))
                 .findFirst();

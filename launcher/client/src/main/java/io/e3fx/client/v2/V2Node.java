@@ -1,0 +1,34 @@
+package io.e3fx.client.v2;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A key or directory in a v2 response. See {@link KeyNode} for the other components. Immutable.
+ *
+ * @param nodes the listed children, which exclude hidden ones (names beginning with {@code _})
+ */
+public record V2Node(
+        Key key,
+        Optional<Bytes> value,
+        boolean isDirectory,
+        Optional<Instant> expiration,
+        Optional<Duration> ttl,
+        List<V2Node> nodes,
+        long modRevision,
+        long createRevision) {
+
+    public V2Node {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** Converts this node to the model, which has no children. */
+    public KeyNode entry() {
+        return new KeyNode(key, value, isDirectory, expiration, ttl, modRevision, createRevision);
+    }
+}

@@ -16,7 +16,10 @@ final class AutoCompaction {
     /** The history may exceed the retention by a tenth, so that not every write triggers a compaction. */
     private static final int SLACK_DIVISOR = 10;
 
-    /** History below 1% of the quota is retained; otherwise a nearly full store would cancel every lagging watch. */
+    /**
+     * A history smaller than 1% of the quota is not compacted to free space. Otherwise a nearly full store would cancel
+     * every lagging watch.
+     */
     private static final int MIN_GAIN_DIVISOR = 100;
 
     private final Retention retention;
@@ -41,14 +44,15 @@ final class AutoCompaction {
         Keyspace keyspace = store.keyspace();
         long compacted = keyspace.compactedRevision();
         oldRevision = tooOld(retention, keyspace, nanos);
-        // Halving needs no scan of the history; it is repeated until enough is free.
+        // To free space, compact half of the revisions, which needs no scan of the history. Later calls repeat this
+        // until enough space is free.
         long due = dependsOnSize() && fillsQuota(store, quotaBytes)
                 ? Math.max(oldRevision, Math.ceilDiv(compacted + keyspace.revision(), 2))
                 : oldRevision;
         return due > Math.max(compacted, 1) ? OptionalLong.of(due) : OptionalLong.empty();
     }
 
-    /** Whether a burst of writes can make a compaction urgent. */
+    /** Whether the retention depends on the store's size, so that a burst of writes can make a compaction urgent. */
     boolean dependsOnSize() {
         return retention instanceof Retention.WithinQuota;
     }

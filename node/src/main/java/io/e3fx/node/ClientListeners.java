@@ -41,7 +41,7 @@ record ClientListeners(NodeConfig config) {
 
     /**
      * Starts a server for each metrics URL. An unusable URL is skipped with a warning, because earlier releases
-     * accepted it.
+     * accepted such URLs.
      */
     List<ApiServer> serveMetrics(Metrics metrics, Api api) {
         List<ApiServer> servers = new ArrayList<>();

@@ -43,12 +43,12 @@ final class CorruptionChecker implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("corruption-check").factory());
 
-    /** The newest compaction at which all members have agreed. Confined to the thread. */
+    /** The newest compacted revision at which all members had the same hash. Confined to the checker's thread. */
     private long checkedCompactedRevision;
 
     /** The other members. */
     interface Peers {
-        /** Completes or fails within a bounded time. */
+        /** Requests a peer's hash. The future completes or fails within a bounded time. */
         CompletableFuture<OptionalInt> hashOf(MemberId member, HashRequest request);
     }
 
@@ -80,11 +80,12 @@ final class CorruptionChecker implements AutoCloseable {
     }
 
     /**
-     * Stops this member if it differs from a peer, unless a majority agrees with it. Does not block. The member must have caught up:
-     * an old membership may name peers that have diverged since {@code --force-new-cluster}.
+     * Stops this member if its hash differs from a peer's, unless a majority has the same hash as this member. Does not
+     * block. Call only after the member has caught up, because an old membership may list peers that have diverged
+     * since {@code --force-new-cluster}.
      *
-     * @param maxDelay after this time the start continues, and so does the check
-     * @param proceed continues the start; not called after a mismatch that is found in time
+     * @param maxDelay after this time, startup continues while the check runs in the background
+     * @param proceed continues startup; not called if a mismatch is found within {@code maxDelay}
      */
     void checkAtStart(Duration maxDelay, Runnable proceed, TerminationListener terminationListener) {
         var _ = CompletableFuture.completedFuture(terminationListener)
@@ -116,7 +117,10 @@ final class CorruptionChecker implements AutoCloseable {
         return true;
     }
 
-    /** Raises CORRUPT if this member leads and the members differ at its revision. Blocks. */
+    /**
+     * If this member is the leader, compares the members' hashes at its current revision, and raises the CORRUPT alarm
+     * if they differ. Blocks.
+     */
     void checkCurrentRevision() {
         if (leads()) {
             State state = consensus.applied().state();
@@ -160,7 +164,7 @@ final class CorruptionChecker implements AutoCloseable {
         return new MemberHashes(revision, hashes, members.size());
     }
 
-    /** An alarm whose proposal fails is raised by the next check. */
+    /** Proposes the CORRUPT alarms. If a proposal fails, the next check raises the alarm again. */
     private void raiseAlarms(MemberHashes hashes) {
         for (long member : hashes.alarmIds()) {
             Alarm alarm = new Alarm(member, Alarm.Kind.CORRUPT);

@@ -26,7 +26,7 @@ record FatalMessage(String line, Optional<Throwable> trace) {
                 .flatMap(cause -> DISK_FULL.stream().filter(String.valueOf(cause.getMessage())::contains))
                 .findFirst();
         if (diskFull.isPresent()) {
-            // The cause comes first, because the log file may be on that disk and take only part of the line.
+            // Put the cause first: if the log file is on the full disk, only the start of the line may be written.
             return new FatalMessage(
                     diskFull.get() + ": free disk space, then restart this member; " + what, Optional.empty());
         }

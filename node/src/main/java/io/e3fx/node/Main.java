@@ -70,7 +70,7 @@ public final class Main {
                     Thread.ofPlatform().daemon().name("standard-input").start(() -> exitWithOwner(unless));
             }
         } catch (RemovedException e) {
-            // etcd's status, after which a service manager does not restart the member.
+            // Exit with status 0, as etcd does, so that a service manager does not restart the removed member.
             printError(e);
             Runtime.getRuntime().halt(STOPPED);
         } catch (IOException e) {

@@ -41,7 +41,7 @@ record MemberHashes(long revision, Map<MemberId, Integer> byMember, int members)
                 : suspects.stream().map(MemberId::value).toList();
     }
 
-    /** For the log; hashes are unsigned, as {@code etcdctl endpoint hashkv} prints them. */
+    /** Formats the hashes for the log. They are unsigned, as {@code etcdctl endpoint hashkv} prints them. */
     String text() {
         Map<MemberId, String> hashes = new TreeMap<>();
         byMember.forEach((member, hash) -> hashes.put(member, Integer.toUnsignedString(hash)));

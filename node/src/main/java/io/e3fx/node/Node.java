@@ -246,7 +246,9 @@ final class Node implements AutoCloseable {
                 auth.simpleTokenTtl(), auth.bcryptCost(), auth.jwt().flatMap(Node::jsonWebTokens));
     }
 
-    /** Unusable keys do not prevent a start, because earlier releases never read them. */
+    /**
+     * Loads the JWT keys. Unusable keys cause only a warning, because earlier releases started without reading them.
+     */
     private static Optional<JsonWebTokens> jsonWebTokens(NodeConfig.Jwt jwt) {
         try {
             TokenSigner signer = TokenSigner.read(jwt.method(), jwt.publicKey(), jwt.privateKey());

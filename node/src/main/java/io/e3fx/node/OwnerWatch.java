@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class OwnerWatch {
     private static final Logger log = LoggerFactory.getLogger(OwnerWatch.class);
 
-    /** Short enough for members to exit within seconds; checking two files is cheap. */
+    /** The polling interval: short enough for members to exit within seconds, since checking two files is cheap. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private OwnerWatch() {}

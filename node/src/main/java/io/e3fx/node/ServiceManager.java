@@ -55,7 +55,7 @@ record ServiceManager(String socket) {
                 log.warn("cannot send the readiness notification {}={}", VARIABLE, socket);
             }
         } catch (Throwable e) {
-            // MethodHandle.invokeExact declares Throwable.
+            // Throwable is caught only because MethodHandle.invokeExact declares it.
             log.warn("readiness notification failed {}={}", VARIABLE, socket, e);
         }
     }

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * drives the sweep that frees its memory on all members. Confined to the ticker thread.
  */
 final class V3PeriodicProposals {
-    /** How long after a write more writes are expected. */
+    /** The period after a write during which further writes are expected. */
     private static final Duration BURST = Duration.ofSeconds(1);
 
     private final Consensus consensus;

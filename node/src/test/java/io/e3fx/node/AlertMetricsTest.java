@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The metrics of etcd's alerts and dashboard (contrib/mixin in its repository); those about peers are in {@code MetricsTest}. */
+/**
+ * Tests the metrics that etcd's alerts and dashboard use (contrib/mixin in etcd's repository). {@code MetricsTest}
+ * covers the peer metrics.
+ */
 @Timeout(120)
 class AlertMetricsTest {
     @Test
@@ -19,7 +22,8 @@ class AlertMetricsTest {
                     {"success":[{"request_put":{"key":"Yg=="}},{"request_txn":{"success":[{"request_put":{"key":"Yw=="}}]}}]}""");
             node.post("/v3/kv/deleterange", "{\"key\":\"Yg==\"}");
 
-            // The quota is proposed after the start, and a call is counted after its response.
+            // Poll, because the quota is published only after startup, and a call is counted only after its response is
+            // sent.
             String metrics = "";
             while (!metrics.contains("\netcd_server_quota_backend_bytes 1000000.0\n")
                     || !metrics.contains("grpc_code=\"OK\",grpc_method=\"DeleteRange\"")) {

@@ -59,7 +59,8 @@ class ClientFlagsTest {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(PREFACE.getBytes(ISO_8859_1));
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            // POST, http, then literal values for :path, :authority and content-type (RFC 7541, appendix A).
+            // HPACK-encoded headers: POST, http, then literal values for :path, :authority and content-type (RFC 7541,
+            // appendix A).
             String headers = "\203\206\4\31/etcdserverpb.Watch/Watch\1\11localhost\17\20\20application/grpc";
             sendFrame(socket, HEADERS, 4, 1, headers);
             for (int i = 0; i < 3; i++) {

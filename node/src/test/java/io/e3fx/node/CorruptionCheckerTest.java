@@ -44,7 +44,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
 
     private final InMemoryConsensus consensus = new InMemoryConsensus(SELF, state("1", "2"), this);
 
-    /** A peer without a state is down. */
+    /** The state of each peer. A peer that is missing from this map is down. */
     private final Map<MemberId, CompletableFuture<State>> peers = new ConcurrentHashMap<>();
 
     private final CorruptionChecker checker = new CorruptionChecker(SELF, consensus, this::hashOf, () -> Instant.EPOCH);
@@ -67,7 +67,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void alarmNamesTheMemberOutsideTheMajority() {
+    void alarmIdentifiesMemberThatDiffersFromMajority() {
         setPeer(B, state("1", "2"));
         setPeer(C, state("x", "2", "3"));
         checker.checkCurrentRevision();
@@ -76,7 +76,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void alarmNamesNoMemberWithoutAMajority() {
+    void alarmIdentifiesNoMemberIfNoMajorityAgrees() {
         setPeer(C, state("1", "x"));
         checker.checkCurrentRevision();
 
@@ -126,7 +126,7 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
     }
 
     @Test
-    void slowPeerDoesNotBlockTheStartAndStillCounts() throws Exception {
+    void slowPeerDoesNotBlockStartupButItsMismatchIsReported() throws Exception {
         CompletableFuture<State> slow = new CompletableFuture<>();
         peers.put(B, slow);
         checkAtStart(Duration.ofMillis(1));
@@ -182,11 +182,11 @@ class CorruptionCheckerTest implements TerminationListener, StateListener {
 
     @Override
     public void changed(Applied applied, Changes changes) {
-        // The tests read the state.
+        // No notification is needed, because the tests read the state directly.
     }
 
     @Override
     public void replaced(Applied applied) {
-        // The tests read the state.
+        // No notification is needed, because the tests read the state directly.
     }
 }

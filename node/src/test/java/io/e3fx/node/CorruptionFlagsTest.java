@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two real members that differ because they were bootstrapped from different snapshots. */
+/** Tests two real members whose data differs because they were bootstrapped from different snapshots. */
 @Timeout(120)
 class CorruptionFlagsTest {
     private static final String INITIAL_CHECK = "--feature-gates=InitialCorruptCheck=true";
@@ -58,7 +58,7 @@ class CorruptionFlagsTest {
         }
     }
 
-    /** The flag for a snapshot with one key of this value. */
+    /** Writes a snapshot that has one key with this value, and returns the flag that bootstraps a member from it. */
     private String snapshot(String value) throws IOException {
         var put = new V3Request.Put(ByteString.of("k"), ByteString.of(value), 0, Set.of());
         State state = State.initial(Membership.initial(Map.of("m", List.of(new MemberUrl("http://h:1"))), "t"))

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** Auth on one API protects the cluster on both. Each API has the users root and ann, whose password is the API's name. */
+/**
+ * Tests that enabling auth on one API (v2 or v3) also protects the cluster from changes through the other. Each API has
+ * the users root and ann, whose password is the API's name.
+ */
 @Timeout(60)
 class CrossApiAuthWireTest {
     private static final String MEMBER = "{\"peerURLs\":[\"http://127.0.0.1:1\"]}";
@@ -87,7 +90,10 @@ class CrossApiAuthWireTest {
         assertThat(memberCount()).isEqualTo(status == 200 ? 2 : 1);
     }
 
-    /** Otherwise anyone could become root on the open API, and change the members there. */
+    /**
+     * Without this check, anyone could become root on the API that has auth disabled, and use it to change the
+     * membership.
+     */
     @ParameterizedTest
     @CsvSource({
         "PUT, /v2/auth/enable",
@@ -108,7 +114,7 @@ class CrossApiAuthWireTest {
     }
 
     @Test
-    void v2KeysAndListsStayOpenWithOnlyV3Auth() throws IOException {
+    void v2KeysAndListingsNeedNoCredentialsWithOnlyV3Auth() throws IOException {
         enable("v3");
 
         for (String path : List.of("keys", "members", "auth/users", "auth/users/ann")) {
@@ -126,10 +132,10 @@ class CrossApiAuthWireTest {
         assertThat(send("POST", "/v3/cluster/member/add", MEMBER, token).body()).contains("invalid auth token");
     }
 
-    /** Clients continue without a token after this error, and the v3 keys are open to them. */
+    /** After this login error, clients continue without a token and can still access the v3 keys. */
     @ParameterizedTest
     @CsvSource({"root:v3", "ann:v2", "unknown:v2"})
-    void onlyV2RootCanEnableV3Auth(String user) throws IOException {
+    void v3LoginReportsAuthDisabledUnlessCallerIsV2Root(String user) throws IOException {
         enable("v2");
 
         assertThat(authenticate(user).body()).contains("authentication is not enabled");

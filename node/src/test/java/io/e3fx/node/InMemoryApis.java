@@ -26,7 +26,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A member's APIs, wired as in {@link Node}. {@link InMemoryNode} serves them on a port, the test kit without one. */
+/**
+ * A member's APIs, wired as in {@link Node}. {@link InMemoryNode} serves them on a port; the test kit serves them in
+ * memory.
+ */
 public final class InMemoryApis {
 
     private final WatchHub hub;

@@ -72,7 +72,7 @@ final class IncompatiblePeersTest {
                     caller.getOutputStream().write(OTHER_GREETING);
                     caller.getInputStream().transferTo(OutputStream.nullOutputStream());
                 } catch (IOException _) {
-                    // The caller or the test is done.
+                    // The caller has disconnected, or the test has finished.
                 }
             }
         });

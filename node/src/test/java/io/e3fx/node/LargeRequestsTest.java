@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests above the 12 MiB of a log entry that every member supports. */
+/** Tests requests larger than 12 MiB, the log entry size that every member supports. */
 @Timeout(180)
 class LargeRequestsTest {
     private static final String RAISED = "--max-request-bytes=" + (16 << 20);

@@ -38,7 +38,7 @@ class OwnerWatchTest {
     }
 
     @Test
-    void detachedMemberExitsWithoutMarkerOrOwner() throws Exception {
+    void detachedMemberExitsOnceMarkerFileAndOwnerAreGone() throws Exception {
         Files.createFile(stay);
         Thread waiting;
         try (FileChannel owner = FileChannel.open(lock, StandardOpenOption.WRITE)) {

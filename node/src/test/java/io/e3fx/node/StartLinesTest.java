@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The settings with which other programs start etcd; only addresses and paths are replaced. */
+/** Starts a member with the settings that other programs use to start etcd. Only addresses and paths are changed. */
 @Timeout(120)
 class StartLinesTest {
     private final String client = "127.0.0.1:" + FreePorts.next();
@@ -34,7 +34,7 @@ class StartLinesTest {
                 "--feature-gates=InitialCorruptCheck=true --watch-progress-notify-interval=5s",
                 "--experimental-initial-corrupt-check=true --experimental-watch-progress-notify-interval=5s"
             })
-    void kubeadm(String flagsOfVersion) throws Exception {
+    void startsWithKubeadmSettings(String flagsOfVersion) throws Exception {
         String line = """
                 --advertise-client-urls=https://CLIENT --cert-file=CERT --client-cert-auth=true --data-dir=DATA
                 --initial-advertise-peer-urls=https://PEER --initial-cluster=control-plane=https://PEER --key-file=KEY
@@ -54,7 +54,7 @@ class StartLinesTest {
     }
 
     @Test
-    void k3s() throws Exception {
+    void startsWithK3sSettings() throws Exception {
         Path file = Files.writeString(folder.resolve("config"), filled("""
                 advertise-client-urls: https://CLIENT
                 client-transport-security:
@@ -97,14 +97,14 @@ class StartLinesTest {
     }
 
     @Test
-    void milvus() throws Exception {
+    void startsWithMilvusSettings() throws Exception {
         String line = "-advertise-client-urls=http://etcd:2379 -listen-client-urls http://CLIENT --data-dir DATA";
         Map<String, String> variables = Map.of(
                 "ETCD_AUTO_COMPACTION_MODE", "revision",
                 "ETCD_AUTO_COMPACTION_RETENTION", "1000",
                 "ETCD_QUOTA_BACKEND_BYTES", "4294967296",
                 "ETCD_SNAPSHOT_COUNT", "50000",
-                // Milvus uses the default, a fixed port.
+                // Milvus leaves this at the default, which is a fixed port; the test needs a free port.
                 "ETCD_LISTEN_PEER_URLS", "http://" + peer);
 
         try (StartedNode node = new StartedNode(words(line), variables).awaitReady()) {

@@ -32,7 +32,9 @@ final class StartedNode implements AutoCloseable, TerminationListener {
         node = Node.start(run.config(), flags, this, () -> ready.complete(null));
     }
 
-    /** A ready cluster of one on free ports; {@code flags} override the defaults. */
+    /**
+     * Starts a single-member cluster on free ports and waits until it is ready. {@code flags} override the defaults.
+     */
     static StartedNode alone(Path folder, String... flags) throws Exception {
         String clients = freeUrl();
         List<String> all = new ArrayList<>(List.of(
@@ -78,12 +80,15 @@ final class StartedNode implements AutoCloseable, TerminationListener {
         return run.config().urls().listenClient().getFirst().port();
     }
 
-    /** Takes a whole URL, or a path below the first client URL. Presents the test client certificate over https. */
+    /**
+     * Sends a GET to a full URL, or to a path relative to the first client URL. Presents the test client certificate
+     * over https.
+     */
     HttpResponse<String> get(String target) throws IOException, InterruptedException {
         return client.send(request(target).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Like {@link #get}; {@code headers} are names and values in turn. */
+    /** Like {@link #get}, but sends a POST. {@code headers} alternates between names and values. */
     HttpResponse<String> post(String target, String body, String... headers) throws IOException, InterruptedException {
         HttpRequest.Builder request = request(target).POST(HttpRequest.BodyPublishers.ofString(body));
         if (headers.length > 0) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clusters on which a feature tends to fail although it works on a tidy one. All have v3 keys below {@code /app} and
- * {@code /other}, two leases and some history. The app's tests run every feature against every constant.
+ * Cluster setups that often break features which work on a plain, healthy cluster. All have v3 keys below {@code /app}
+ * and {@code /other}, two leases and some history. The app's tests run every feature against every constant.
  */
 public enum AwkwardCluster {
     /** A healthy cluster, as the baseline. */
@@ -45,7 +45,7 @@ public enum AwkwardCluster {
         }
     },
 
-    /** The first address is a learner's. */
+    /** The first address that the user enters belongs to a learner. */
     LEARNER(2) {
         @Override
         void arrange(Fixture fixture) {
@@ -53,7 +53,7 @@ public enum AwkwardCluster {
         }
     },
 
-    /** The first address is that of a partitioned member, which lacks the latest writes. */
+    /** The first address that the user enters belongs to a partitioned member, which lacks the latest writes. */
     STALE_MEMBER(3) {
         @Override
         void arrange(Fixture fixture) {
@@ -61,7 +61,10 @@ public enum AwkwardCluster {
         }
     },
 
-    /** A stale member and a current one survive {@link Fixture#injectLateFaults}, and cannot reach each other. */
+    /**
+     * After {@link Fixture#injectLateFaults}, only a stale member and an up-to-date member are running, and they cannot
+     * reach each other.
+     */
     NO_QUORUM(3) {
         @Override
         void arrange(Fixture fixture) {
@@ -90,7 +93,7 @@ public enum AwkwardCluster {
         }
     },
 
-    /** Some names are equal after a lossy decoding, and some have the lowest or highest byte. */
+    /** Some key names become equal when decoded as text, and some contain the byte 0x00 or 0xff. */
     BINARY_NAMES(1) {
         @Override
         void arrange(Fixture fixture) {
@@ -102,7 +105,9 @@ public enum AwkwardCluster {
         }
     },
 
-    /** Keys-only ranges omit leases, and a learner rejects requests with another status code. */
+    /**
+     * Behaves like etcd 3.7: keys-only ranges omit leases, and a learner rejects requests with a different status code.
+     */
     ETCD_3_7(2) {
         @Override
         MemberFlags flags() {
@@ -115,7 +120,7 @@ public enum AwkwardCluster {
         }
     };
 
-    /** The revisions that {@link #writeLatestKeys} adds. */
+    /** The number of revisions that {@link #writeLatestKeys} adds. */
     private static final int LATEST_WRITES = 4;
 
     private final int voterCount;
@@ -136,7 +141,7 @@ public enum AwkwardCluster {
         return MemberFlags.DEFAULT;
     }
 
-    /** Runs before the latest writes. */
+    /** Sets up this scenario. Runs before {@link #writeLatestKeys}. */
     void arrange(Fixture fixture) {}
 
     private static void writeOldKeys(TestCluster cluster) {
@@ -161,7 +166,7 @@ public enum AwkwardCluster {
         cluster.delete("/app/deleted");
     }
 
-    /** A started cluster, how the user connects to it, and what is possible there. */
+    /** A running cluster, with the user's connection settings and the keys and members that the user can access. */
     public static final class Fixture {
         private final TestKit kit;
         private final TestCluster cluster;
@@ -203,7 +208,9 @@ public enum AwkwardCluster {
                     || permitted.stream().anyMatch(range -> range.contains(ByteString.owning(key.toArray())));
         }
 
-        /** The voters that the user can reach and that are part of a quorum, after the late faults. */
+        /**
+         * Returns the voters that the user can reach and that still belong to a quorum after {@link #injectLateFaults}.
+         */
         public List<TestMember> usableVoters() {
             return List.copyOf(usableVoters);
         }
@@ -212,7 +219,10 @@ public enum AwkwardCluster {
             return !usableVoters.isEmpty();
         }
 
-        /** Injects the faults that would have kept a test from connecting and preparing, and lets clients notice them. */
+        /**
+         * Injects the remaining faults and gives clients time to notice them. They are injected late because they would
+         * prevent the test from connecting and setting up.
+         */
         public void injectLateFaults() {
             while (!lateFaults.isEmpty()) {
                 lateFaults.removeFirst().run();
@@ -224,14 +234,17 @@ public enum AwkwardCluster {
             entered.addFirst(cluster.addLearner());
         }
 
-        /** The user knows only the first member's port. */
+        /** Moves all members away from their advertised ports. The user knows only the first member's new port. */
         private void mapPorts() {
             cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
             entered.subList(1, entered.size()).clear();
             usableVoters.retainAll(entered);
         }
 
-        /** The twin has the same revision and leases too, so that a guarded write would succeed there. */
+        /**
+         * Starts a second cluster with the same IDs, revision and leases, so that a guarded write sent to it by mistake
+         * would succeed.
+         */
         private void addTwin() {
             TestCluster other = cluster.twin();
             for (TestMember member : other.members()) {

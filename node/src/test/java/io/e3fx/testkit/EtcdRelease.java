@@ -20,7 +20,9 @@ import java.util.List;
 public enum EtcdRelease {
     /** The responses of our members, unchanged. */
     V3_5,
-    /** With the differences in the recording {@code etcd-3.7.1.txt}, which {@code EtcdReleaseTest} replays. */
+    /**
+     * The responses of etcd 3.7, as recorded in {@code etcd-3.7.1.txt}. {@code EtcdReleaseTest} replays that recording.
+     */
     V3_7;
 
     private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
@@ -50,7 +52,7 @@ public enum EtcdRelease {
         }
     }
 
-    /** Keys-only ranges come from the index, which has no leases. */
+    /** etcd 3.7 serves keys-only ranges from its index, which does not store leases. */
     private static RangeResponse range(RangeRequest request, RangeResponse response) {
         RangeResponse.Builder changed = response.toBuilder();
         if (request.getKeysOnly() && request.getSortTarget() != RangeRequest.SortTarget.VALUE) {

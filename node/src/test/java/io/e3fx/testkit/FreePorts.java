@@ -7,15 +7,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for servers that bind later or restart. They lie below the ephemeral range, and each test JVM has its own
- * range, so neither an outgoing connection nor a parallel test takes one in the meantime.
+ * Allocates ports for servers that bind later or restart. They lie below the ephemeral range, and each test JVM has its
+ * own range, so neither an outgoing connection nor a parallel test can take a port in the meantime.
  */
 public final class FreePorts {
     private static final int PER_FORK = 3_000;
     private static final int FIRST =
             23_000 + (Integer.parseInt(System.getProperty("e3fx.test.fork", "1")) - 1) * PER_FORK;
 
-    /** Leaves space for members that are added next to a port. Coprime to {@link #PER_FORK}. */
+    /**
+     * The distance between allocated ports, which leaves the adjacent ports free for members added later. Coprime to
+     * {@link #PER_FORK}.
+     */
     private static final int STEP = 101;
 
     private static final AtomicInteger LAST =
@@ -30,7 +33,7 @@ public final class FreePorts {
             try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return port;
             } catch (IOException _) {
-                // In use.
+                // The port is in use; try the next one.
             }
         }
         throw new IllegalStateException("no free port from " + FIRST);

@@ -3,7 +3,7 @@ package io.e3fx.testkit;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Holds back messages, in their order, until it is released. Thread-safe. */
+/** Queues messages in order until {@link #release} is called. Thread-safe. */
 public final class Hold {
 
     private final Queue<Runnable> held = new ArrayDeque<>();
@@ -17,7 +17,7 @@ public final class Hold {
         return hold;
     }
 
-    /** Whether a message has arrived and waits. */
+    /** Whether a message is waiting to be released. */
     public synchronized boolean isHolding() {
         return !held.isEmpty();
     }

@@ -109,7 +109,7 @@ final class KitChannel implements HttpChannel, GrpcChannel {
             call = server.call(path, start.metadata(), this::respond, this::end);
             roundtrip.toMember(() -> {
                 if (first.method().startsWith("Hash")) {
-                    // A member hashes on a thread of its own.
+                    // A member computes hashes on a separate thread, which the scheduler must wait for.
                     kit.clock().include(executed);
                 }
                 call.send(requests, start.idleTimeout().isPositive());

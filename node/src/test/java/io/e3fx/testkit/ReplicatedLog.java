@@ -29,8 +29,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Stands in for Raft: commits at once while a majority is connected, and elects at once. As a {@link Consensus} it is the
- * leader's view, and needs no quorum. Thread-safe.
+ * A fake for Raft. Elections are instant, and so are commits while a majority is connected. Its own {@link Consensus}
+ * methods act on the leader's state and need no quorum. Thread-safe.
  */
 final class ReplicatedLog implements Consensus {
 
@@ -41,7 +41,7 @@ final class ReplicatedLog implements Consensus {
 
     enum Link {
         CONNECTED,
-        /** Follows the leader and votes, but applies nothing. */
+        /** The member follows the leader and votes, but applies no entries. */
         LAGGING,
         DISCONNECTED
     }

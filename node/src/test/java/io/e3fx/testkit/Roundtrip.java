@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 
-/** One request and its response between a client and a member, with the faults on the way. Thread-safe. */
+/** One request and its response between a client and a member, including any injected faults. Thread-safe. */
 final class Roundtrip implements InMemoryServer.HttpSink, Flow.Subscription {
 
     private final TestMember member;

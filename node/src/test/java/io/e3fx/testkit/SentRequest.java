@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param method an HTTP method, or the name of a gRPC method such as {@code Range}
  * @param target the path and query
- * @param body of an HTTP request
+ * @param body the body of an HTTP request
  * @param message the first message of a gRPC call
  */
 public record SentRequest(TestMember member, String method, String target, String body, Optional<Message> message) {
@@ -23,13 +23,13 @@ public record SentRequest(TestMember member, String method, String target, Strin
         return request -> request.method.equals(method);
     }
 
-    /** Whether it may change keys. */
+    /** Whether the request may change keys. */
     public boolean isWrite() {
         return message.map(SentRequest::isWrite)
                 .orElse(isV2Keys() && !Set.of("GET", "HEAD").contains(method));
     }
 
-    /** Whether it only reads keys; a watch does not count. */
+    /** Whether the request only reads keys; a watch does not count. */
     public boolean isRead() {
         return !isWrite() && (Set.of("Range", "Txn").contains(method) || (isV2Keys() && !target.contains("wait=true")));
     }

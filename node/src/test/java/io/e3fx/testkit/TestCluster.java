@@ -44,14 +44,15 @@ import java.util.stream.Stream;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
- * A cluster in this process, with members {@code m1}, {@code m2} and so on; {@code m1} leads at first. The methods for v3 keys,
- * leases and users act on the committed state, so they need no quorum or permission, and do not block. Thread-safe.
+ * A cluster in this process, with members {@code m1}, {@code m2} and so on; {@code m1} is the initial leader. The
+ * methods for v3 keys, leases and users act on the committed state, so they need no quorum or permission, and do not
+ * block. Thread-safe.
  */
 public final class TestCluster {
 
     public static final Credentials ROOT = new Credentials("root", "root-password");
 
-    /** The lowest that bcrypt allows. */
+    /** The lowest cost that bcrypt allows. */
     static final int BCRYPT_COST = 4;
 
     private static final Duration HEARTBEAT = Duration.ofMillis(500);
@@ -81,7 +82,10 @@ public final class TestCluster {
         exchangeHeartbeats();
     }
 
-    /** On one host, as the client URLs are: the app follows a loopback URL only to a member on the same machine. */
+    /**
+     * All peer URLs share one host, like the client URLs. The app uses a member's loopback URL only if that member is
+     * on the same machine.
+     */
     private static List<MemberUrl> peerUrls(String name) {
         return List.of(new MemberUrl("http://peers.invalid:" + (2380 + Integer.parseInt(name.substring(1)))));
     }
@@ -142,7 +146,7 @@ public final class TestCluster {
         return traffic;
     }
 
-    /** The committed state, which is immutable and so also a backup. */
+    /** Returns the committed state. It is immutable, so it can serve as a backup for {@link #restore}. */
     public State state() {
         return log.applied().state();
     }
@@ -230,7 +234,7 @@ public final class TestCluster {
         return id;
     }
 
-    /** Deletes a lease and its keys now. Clients cannot tell that from an expiry. */
+    /** Deletes a lease and its keys immediately. To clients, this looks like an expiry. */
     public void expireLease(long id) {
         commit(new V3Request.LeaseRevoke(id));
     }
@@ -260,7 +264,7 @@ public final class TestCluster {
         commit(new V3AuthChange.GrantPermission(role, new V3Permission(access, prefix(prefix))));
     }
 
-    /** Commits any other v3 request, which must succeed. */
+    /** Commits an arbitrary v3 request, which must succeed. */
     public void commit(V3Request<?> request) {
         require(log.commit(new Command.V3Operation<>(request, now())).outcome());
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Clusters, a network and a clock in this process, behind the client's transport. Use one per test, in an {@code @AutoClose}
- * field. TLS, tunnels, HTTP/2 and Raft are not simulated. Thread-safe.
+ * Simulates clusters, a network and a clock in this process, by replacing the client's transport. Use one kit per test,
+ * in an {@code @AutoClose} field. TLS, tunnels, HTTP/2 and Raft are not simulated. Thread-safe.
  */
 public final class TestKit implements AutoCloseable {
 
@@ -24,7 +24,10 @@ public final class TestKit implements AutoCloseable {
     private final List<TestCluster> clusters = new CopyOnWriteArrayList<>();
     private final Environment environment = new Environment(clock, Optional.of(new KitNetwork(true)));
 
-    /** Unassigned ports, so that a client that misses the kit's network finds no real server. */
+    /**
+     * Uses unassigned port numbers, so that a client that accidentally bypasses the simulated network reaches no real
+     * server.
+     */
     private final AtomicInteger nextPort = new AtomicInteger(287);
 
     /** Starts a cluster of one member. */
@@ -45,7 +48,7 @@ public final class TestKit implements AutoCloseable {
         return cluster;
     }
 
-    /** An address at which nothing listens. */
+    /** Returns an address at which nothing listens. */
     public Endpoint freeEndpoint() {
         return Endpoint.parse("http://127.0.0.1:" + nextPort.getAndIncrement());
     }
@@ -58,7 +61,7 @@ public final class TestKit implements AutoCloseable {
         return environment;
     }
 
-    /** The default options of a client, in this kit. */
+    /** Returns the default options for a client that uses this kit's network and clock. */
     public ClientOptions options() {
         return ClientOptions.defaults().in(environment);
     }
@@ -105,7 +108,7 @@ public final class TestKit implements AutoCloseable {
             return new KitChannel(TestKit.this, isIntercepted);
         }
 
-        /** Only tells whether a member listens: the socket is not connected. */
+        /** Only checks that a member is listening. The returned socket is not connected. */
         @Override
         public Socket connect(Endpoint member, Duration timeout) throws ConnectException {
             return listeningAt(member)

@@ -117,7 +117,7 @@ public final class TestMember {
         disconnectClients();
     }
 
-    /** Breaks the open connections once. */
+    /** Closes the open client connections. Clients can reconnect. */
     public void disconnectClients() {
         List.copyOf(open).forEach(Roundtrip::abort);
     }

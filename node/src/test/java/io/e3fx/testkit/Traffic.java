@@ -17,7 +17,7 @@ public final class Traffic {
 
     Traffic() {}
 
-    /** The member executes the next matching request, but its response waits. */
+    /** The member executes the next matching request, but the response is held until it is released. */
     public Hold holdNextResponse(Predicate<SentRequest> filter) {
         Hold hold = new Hold();
         rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.holdResponse(hold)));
@@ -44,7 +44,10 @@ public final class Traffic {
         rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.dropResponse(concurrently)));
     }
 
-    /** The connection breaks before the member executes the next matching request. The client cannot know that. */
+    /**
+     * The connection breaks before the member executes the next matching request. The client cannot tell whether the
+     * request was executed.
+     */
     public void dropNextRequest(Predicate<SentRequest> filter) {
         rules.add(new Rule(filter, true, (_, roundtrip) -> roundtrip.abort()));
     }
@@ -68,7 +71,7 @@ public final class Traffic {
         rules.clear();
     }
 
-    /** The requests since the last call. */
+    /** Returns the requests recorded since the last call. */
     public synchronized List<SentRequest> takeRequests() {
         List<SentRequest> taken = List.copyOf(requests);
         requests.clear();

@@ -60,7 +60,7 @@ class TrafficTest {
     }
 
     @Test
-    void queuedFaultsHitOneRequestEach() throws Exception {
+    void eachQueuedFaultAffectsOneRequest() throws Exception {
         cluster.traffic().refuseNext(SentRequest::isWrite);
         cluster.traffic().dropNextRequest(SentRequest::isWrite);
         cluster.traffic().dropNextResponse(SentRequest::isWrite);

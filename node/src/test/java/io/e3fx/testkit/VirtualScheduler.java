@@ -28,21 +28,21 @@ import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * A clock that moves only when a test advances it, and threads that can be observed until they all wait. Timers fire one at a
- * time, each after the work of the previous one has settled.
+ * A scheduler whose clock moves only when a test advances it. It tracks its threads, so that a test can wait until all
+ * of them are idle. Timers fire one at a time, each after the work of the previous one has settled.
  *
- * <p>A timed wait on a foreign thread, such as the test's own, advances the clock instead of blocking. A thread that waits for a
- * real socket or process counts as idle. One that waits for a monitor counts as busy, so code must not hold a monitor across a
- * request.
+ * <p>A timed wait on a thread that this scheduler did not create, such as the test's own, advances the clock instead of
+ * blocking. A thread that waits for a real socket or process counts as idle. A thread that waits for a monitor counts
+ * as busy, so code must not hold a monitor across a request.
  */
 public final class VirtualScheduler implements Scheduler, AutoCloseable {
 
     private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
 
-    /** In real time. Only detects a hang. */
+    /** A limit in real time, used only to detect a hang. */
     private static final Duration MAX_BUSY = Duration.ofSeconds(60);
 
-    /** In virtual time; longer than any retry loop. */
+    /** A limit in virtual time, longer than any retry loop. */
     private static final Duration MAX_CALL = Duration.ofHours(1);
 
     private static final long SCAN_PAUSE_NANOS = 50_000;
@@ -107,7 +107,10 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         return threads.contains(Thread.currentThread()) ? block(timeout, wait) : drive(timeout, wait);
     }
 
-    /** The timer ends the wait with an interrupt, which cannot race with another one: all threads are idle then. */
+    /**
+     * On timeout, a timer interrupts the wait. No other interrupt can race with it, because timers fire only while all
+     * threads are idle.
+     */
     private <T> Optional<T> block(Duration timeout, TimedWait<T> wait) throws InterruptedException {
         Timer timer = add(timeout, Thread.currentThread()::interrupt);
         try {
@@ -149,8 +152,8 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     /**
      * Makes {@link #settle} include an event loop, such as the FX thread.
      *
-     * @param drain returns when the loop has run all that is queued
-     * @return posts to the loop, until the test ends
+     * @param drain returns when the loop has run all queued tasks
+     * @return an executor that posts to the loop until the test ends
      */
     public Executor include(Executor loop, Runnable drain) {
         flush = drain;
@@ -174,7 +177,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * Returns when nothing more can happen unless time passes.
+     * Waits until all threads are idle, so that nothing more can happen until the clock advances.
      *
      * @throws AssertionError if a thread has had an uncaught exception
      */
@@ -194,7 +197,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         }
     }
 
-    /** Moves the clock forward, and settles before and after each timer. */
+    /** Moves the clock forward, calling {@link #settle} before and after each timer fires. */
     public void advance(Duration duration) {
         long endNanos = nanos.get() + duration.toNanos();
         do {
@@ -202,7 +205,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         } while (fireNext(endNanos));
     }
 
-    /** Starts blocking work, and settles. */
+    /** Starts blocking work on another thread, then calls {@link #settle}. */
     public <T> Future<T> submit(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         start("test", task);
@@ -210,7 +213,7 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         return task;
     }
 
-    /** Runs blocking work that starts threads of its own, and advances the clock as far as it needs. */
+    /** Runs blocking work that starts threads of its own, and advances the clock until the work completes. */
     public <T> T call(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         start("test", task);
@@ -231,7 +234,10 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
         }
     }
 
-    /** Returns false, with the clock at the end, if no timer is due by then. */
+    /**
+     * Fires the next timer that is due by {@code endNanos}. If there is none, moves the clock to {@code endNanos} and
+     * returns false.
+     */
     private boolean fireNext(long endNanos) {
         Timer next = timers.stream()
                 .findFirst()
@@ -245,8 +251,9 @@ public final class VirtualScheduler implements Scheduler, AutoCloseable {
     }
 
     /**
-     * A virtual thread is runnable from the moment it is woken. A scan is not atomic, though, and can miss threads that wake each
-     * other. The number of busy carrier threads is atomic, but omits threads that wait for a monitor.
+     * Waits until all threads are idle, using two checks. Scanning the thread states finds a virtual thread as soon as
+     * it is woken, but is not atomic and can miss threads that wake each other. Counting the busy carrier threads is
+     * atomic, but omits threads that wait for a monitor.
      *
      * @return the activity count
      */

@@ -18,7 +18,7 @@ class VirtualSchedulerTest {
     private final VirtualScheduler clock = new VirtualScheduler();
 
     @Test
-    void wakesASleeperExactlyWhenItsTimeHasPassed() {
+    void wakesSleepingThreadExactlyAtItsDeadline() {
         Future<Long> woken = clock.submit(() -> {
             clock.sleep(Duration.ofHours(2));
             return clock.nanoTime();

@@ -10,7 +10,10 @@ import io.e3fx.client.kv.WriteOutcome;
 public final class Writes {
     private Writes() {}
 
-    /** Throws the failure of a write that was rejected or has an unknown outcome. A conflict fails the test. */
+    /**
+     * Executes a write and returns its event. Throws if the write was rejected or has an unknown outcome. A conflict
+     * fails the test.
+     */
     public static Event applied(ClusterClient client, Write write) throws EtcdException {
         return switch (client.keys().write(write)) {
             case WriteOutcome.Applied(Event event) -> event;

@@ -28,7 +28,10 @@ public final class AtomicFile implements Closeable {
     private static final boolean IS_WINDOWS = File.separatorChar == '\\';
     private static final int RENAME_PAUSE_MILLIS = 20;
 
-    /** One fsync of a large snapshot would delay the fsyncs of the Raft log for seconds. */
+    /**
+     * Large files are synced in steps of this size, because a single fsync of a whole snapshot would delay the fsyncs
+     * of the Raft log for seconds.
+     */
     private static final long MAX_UNSYNCED_BYTES = 8L << 20;
 
     private final Path temporary;
@@ -59,23 +62,26 @@ public final class AtomicFile implements Closeable {
         channel = FileChannel.open(temporary, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), access);
     }
 
-    /** Starts an owner-only file in a user's folder, where {@code NAME.tmp} may belong to someone else. */
+    /**
+     * Starts writing a file that only its owner can access. The temporary file gets a random name, because in a user's
+     * folder {@code NAME.tmp} may be an unrelated file.
+     */
     public static AtomicFile open(Path target) throws IOException {
         Path temporary = target.resolveSibling("e3fx-" + UUID.randomUUID() + ".part");
         return new AtomicFile(temporary, target, Folders.permissions(target, "rw-------"));
     }
 
-    /** Writes UTF-8 through {@code NAME.tmp}. */
+    /** Replaces the target with UTF-8 text, using {@code NAME.tmp} as the temporary file. */
     public static void write(Path target, String text) throws IOException {
         write(target, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes through {@code NAME.tmp}. */
+    /** Replaces the target, using {@code NAME.tmp} as the temporary file. */
     public static void write(Path target, byte[] bytes) throws IOException {
         write(temporary(target), target, out -> out.write(bytes));
     }
 
-    /** Writes through a temporary file on the same file system. */
+    /** Replaces the target, using the given temporary file, which must be on the same file system. */
     public static void write(Path temporary, Path target, Content content) throws IOException {
         new AtomicFile(temporary, target).complete(content);
     }
@@ -139,7 +145,8 @@ public final class AtomicFile implements Closeable {
 
     /** Syncs a file's content or a directory's entries to disk. */
     public static void sync(Path path) throws IOException {
-        // Windows cannot open a directory, but journals renames. It syncs only files that are open for writing.
+        // Windows cannot open a directory to sync it, but its file system journals renames. Windows also syncs a file
+        // only if the file is open for writing.
         if (!IS_WINDOWS || !Files.isDirectory(path)) {
             try (var file = FileChannel.open(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
                 file.force(true);
@@ -147,7 +154,10 @@ public final class AtomicFile implements Closeable {
         }
     }
 
-    /** As {@link Files#move}, but retries for two seconds on Windows, where any reader or virus scanner blocks a rename. */
+    /**
+     * Like {@link Files#move}, but retries for two seconds on Windows, where any reader or virus scanner blocks a
+     * rename.
+     */
     public static void rename(Path source, Path target, CopyOption... options) throws IOException {
         if (IS_WINDOWS) {
             retry(() -> Files.move(source, target, options), target, 100);
@@ -167,7 +177,7 @@ public final class AtomicFile implements Closeable {
                 rename.run();
                 return;
             } catch (FileSystemException e) {
-                // A sharing violation has no exception class of its own.
+                // Java reports a Windows sharing violation as a plain FileSystemException.
                 if (!(e instanceof AccessDeniedException) && e.getClass() != FileSystemException.class) {
                     throw e;
                 }

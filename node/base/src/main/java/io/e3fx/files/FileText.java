@@ -17,7 +17,10 @@ public sealed interface FileText {
     record Decoded(String text) implements FileText {
         private static final Pattern BARE_LF = Pattern.compile("(?<!\r)\n");
 
-        /** In a file that has a bare LF, a CR may be part of a value. */
+        /**
+         * Converts line endings to LF, unless the text already has a bare LF: in such a file, a CR may be part of a
+         * value.
+         */
         private static Decoded normalized(String text) {
             if (BARE_LF.matcher(text).find()) {
                 return new Decoded(text);
@@ -26,7 +29,10 @@ public sealed interface FileText {
         }
     }
 
-    /** Text in another encoding; the line, counted from 1, is the first that cannot be decoded. */
+    /**
+     * The file is text in an unsupported encoding. {@code line} is the first line that cannot be decoded, counted from
+     * 1.
+     */
     record OtherEncoding(int line) implements FileText {}
 
     /** Not a text file. */

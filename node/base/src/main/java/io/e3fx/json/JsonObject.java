@@ -23,8 +23,9 @@ import tools.jackson.core.json.JsonFactory;
 /**
  * A small JSON document: a stored file, the output of a command, or a message of an API. Immutable.
  *
- * <p>{@link #get}, {@link #require} and {@link #list} throw {@link IllegalArgumentException} for a value of another type.
- * The other accessors treat it as missing, and follow etcd's JSON gateway: 64-bit numbers may be strings, bytes are base64.
+ * <p>{@link #get}, {@link #require} and {@link #list} throw {@link IllegalArgumentException} for a value of another
+ * type. The other accessors treat such a value as missing, and follow etcd's JSON gateway: 64-bit numbers may be
+ * strings, bytes are base64.
  *
  * @param fields strings, numbers, booleans, objects and lists of those, in their order
  */

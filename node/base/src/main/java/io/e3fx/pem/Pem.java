@@ -28,9 +28,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.BadPaddingException;
 
-/** Reads certificates and keys in PEM (RFC 7468). Error messages are etcd's where it has one. */
+/** Reads certificates and keys in PEM (RFC 7468). Error messages match etcd's where etcd reports the same error. */
 public final class Pem {
-    /** Far larger than any CA bundle. */
+    /** The maximum file size, far larger than any CA bundle. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private static final String CERTIFICATE = "CERTIFICATE";

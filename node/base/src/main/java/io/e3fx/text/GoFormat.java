@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** String literals and timestamps in Go's formats, which etcd and etcdctl use. */
 public final class GoFormat {
 
-    /** A regular expression for a literal; its group is the part between the quotes. */
+    /** A regular expression that matches a string literal and captures the text between the quotes. */
     public static final String QUOTED = "\"((?:[^\"\\\\]|\\\\.)*)\"";
 
     private static final String ESCAPED = "abfnrtv\\\"'";
@@ -42,7 +42,7 @@ public final class GoFormat {
         return quoted(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** As {@code strconv.Quote}: bytes that are not valid UTF-8 are escaped one by one. */
+    /** Quotes bytes as Go's {@code strconv.Quote} does: bytes that are not valid UTF-8 are escaped one by one. */
     public static String quoted(byte[] bytes) {
         return quoted(
                 bytes, text -> text.codePoints().mapToObj(GoFormat::escaped).collect(Collectors.joining()));
@@ -118,7 +118,7 @@ public final class GoFormat {
         return bytes.toByteArray();
     }
 
-    /** RFC 3339 in UTC, without trailing zeros in the fraction. */
+    /** Formats a time as RFC 3339 in UTC, without trailing zeros in the fraction. */
     public static String time(Instant time) {
         return TIME.format(time);
     }

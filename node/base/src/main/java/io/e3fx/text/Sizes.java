@@ -9,12 +9,15 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /** In powers of 1024, rounded down so that a size below a quota never reads as the quota: {@code 1.9 MiB}, {@code 23 MiB}. */
+    /**
+     * Formats a size in powers of 1024, such as {@code 1.9 MiB} or {@code 23 MiB}. Rounds down, so that a size just
+     * below a quota does not appear equal to the quota.
+     */
     public static String text(long bytes) {
         return scaled(bytes, 1024, List.of("B", "KiB", "MiB", "GiB", "TiB"), RoundingMode.DOWN);
     }
 
-    /** In powers of 1000, as etcdctl prints them: {@code 20 kB}. */
+    /** Formats a size in powers of 1000, as etcdctl does: {@code 20 kB}. */
     public static String decimalText(long bytes) {
         return scaled(bytes, 1000, List.of("B", "kB", "MB", "GB", "TB"), RoundingMode.HALF_UP);
     }

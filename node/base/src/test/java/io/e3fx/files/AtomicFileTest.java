@@ -81,7 +81,7 @@ class AtomicFileTest {
     }
 
     @Test
-    void secretsAndUserFilesAreOwnerOnlyEvenOverAReadableLeftover() throws Exception {
+    void secretsAndUserFilesAreOwnerOnlyDespiteReadableTemporaryFile() throws Exception {
         Files.writeString(folder.resolve("whole.tmp"), "leftover");
         AtomicFile.writeSecret(target, "secret");
         try (AtomicFile file = AtomicFile.open(temporary)) {

@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/** A meta page of bbolt; pages 0 and 1 each hold one. Also has the sizes and flags of the other pages. */
+/**
+ * A meta page of bbolt, etcd's database engine. Pages 0 and 1 of a database are meta pages. This class also defines the
+ * sizes and flags of the other page types.
+ */
 record BoltMeta(int pageBytes, long rootPage, long pageCount, long transaction) {
     static final int PAGE_HEADER_BYTES = 16;
     static final int ELEMENT_BYTES = 16;
@@ -28,7 +31,9 @@ record BoltMeta(int pageBytes, long rootPage, long pageCount, long transaction) 
     private static final long NO_FREE_LIST = -1;
     private static final int CHECKSUM_OFFSET = 72;
 
-    /** Far beyond any database, and low enough that offsets do not overflow. */
+    /**
+     * This limit is far above the page count of any real database, and low enough that file offsets do not overflow.
+     */
     private static final long MAX_PAGES = 1L << 40;
 
     /** The length of the database, without preallocated space. */

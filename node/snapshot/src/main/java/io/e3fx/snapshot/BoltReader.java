@@ -15,8 +15,8 @@ import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the B+ trees of a bbolt database. It never scans pages, because unused ones hold deleted values. Pages have no checksums,
- * so every number is checked, and a walk reads no more bytes than the database has.
+ * Walks the B+ trees of a bbolt database. It never scans the pages sequentially, because unused pages hold deleted
+ * values. Pages have no checksums, so every number is checked, and a walk reads no more bytes than the database has.
  */
 final class BoltReader {
     private static final int MAX_DEPTH = 32;
@@ -26,7 +26,7 @@ final class BoltReader {
     private final BoltMeta meta;
 
     /** An element of a leaf. Its value is at {@code valueOffset} in the file. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Entry(byte[] key, boolean isBucket, long valueOffset, int valueBytes, Page page) {
         ByteBuffer value() throws IOException {
             return page.read(valueOffset, valueBytes);
@@ -37,7 +37,10 @@ final class BoltReader {
         void visit(Entry entry) throws IOException, InterruptedException;
     }
 
-    /** A page with its overflow, between two offsets of the file. Only its first bytes are in memory. */
+    /**
+     * A page and its overflow pages, located between the file offsets {@code start} and {@code end}. Only the first
+     * bytes ({@code head}) are in memory.
+     */
     record Page(DatabaseFile file, long start, long end, ByteBuffer head) {
         ByteBuffer read(long offset, long count) throws IOException {
             check(offset, count);
@@ -77,7 +80,7 @@ final class BoltReader {
     private Page root(Entry bucket) throws IOException {
         long header = bucket.valueOffset();
         long rootPage = bucket.page().read(header, BoltMeta.BUCKET_HEADER_BYTES).getLong(0);
-        // Without a root page the bucket is inline: its one leaf follows the header.
+        // A bucket without a root page is stored inline: its only leaf follows the bucket header.
         return rootPage != 0
                 ? page(rootPage)
                 : new Page(
@@ -124,8 +127,8 @@ final class BoltReader {
         }
 
         /**
-         * Visits a subtree. For progress reports, {@code width} is its fraction of the bucket and {@code done} the
-         * fraction before it.
+         * Visits a subtree. For progress reports, {@code width} is the fraction of the bucket that the subtree holds,
+         * and {@code done} is the fraction already visited.
          */
         void descend(Page page, int depth, double done, double width) throws IOException, InterruptedException {
             DatabaseFile.checkInterrupted();

@@ -17,24 +17,27 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Produces the pages of a bbolt database after the meta pages, one at a time: each bucket's leaves, then its branches, and last
- * the leaf of buckets. There is no free list and no inline bucket.
+ * Produces, one at a time, the pages that follow the meta pages of a bbolt database: each bucket's leaves, then that
+ * bucket's branches, and finally the leaf that lists the buckets. Writes no free list and no inline buckets.
  */
 final class BoltWriter {
     private static final int PAGE_BYTES = 4096;
 
-    /** A number of revision keys that fits in one branch page. */
+    /** The maximum number of children of a branch. This many revision keys fit in one page. */
     private static final int MAX_CHILDREN = 100;
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Pair(byte[] key, byte[] value) {
         long leafBytes() {
             return (long) ELEMENT_BYTES + key.length + value.length;
         }
     }
 
-    /** bbolt panics on a later write unless the key is exactly the child's first key. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    /**
+     * A branch's reference to a child page. The key must be exactly the child's first key, or bbolt panics on a later
+     * write.
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Child(byte[] firstKey, long page) {}
 
     private final Queue<Map.Entry<String, Iterable<Pair>>> buckets;
@@ -51,7 +54,7 @@ final class BoltWriter {
         this.buckets = new ArrayDeque<>(buckets.entrySet());
     }
 
-    /** The next page with its overflow; absent after the last. */
+    /** Returns the next page, including its overflow pages, or empty when all pages have been returned. */
     Optional<byte[]> next() {
         if (ready.isEmpty() && !buckets.isEmpty()) {
             advance();
@@ -59,7 +62,7 @@ final class BoltWriter {
         return Optional.ofNullable(ready.poll());
     }
 
-    /** Valid after the last page. */
+    /** Returns the meta page. Call this only after {@link #next} has returned all pages. */
     BoltMeta meta(long transaction) {
         return new BoltMeta(PAGE_BYTES, rootPage, pageCount, transaction);
     }
@@ -71,7 +74,7 @@ final class BoltWriter {
         }
         List<Pair> leaf = new ArrayList<>();
         long bytes = PAGE_HEADER_BYTES;
-        // A leaf with overflow takes further pairs while they fit into its last page.
+        // Keep adding pairs as long as the leaf needs no additional overflow page.
         while (pending != null && (leaf.isEmpty() || pages(bytes + pending.leafBytes()) == pages(bytes))) {
             bytes += pending.leafBytes();
             leaf.add(pending);
@@ -136,7 +139,7 @@ final class BoltWriter {
         return new Child(children.getFirst().firstKey(), page.getLong(0));
     }
 
-    /** Queues a page, positioned at its first element. */
+    /** Queues a new page and returns its buffer, positioned at the first element. */
     private ByteBuffer page(short kind, int count, long contentBytes) {
         int pages = pages(PAGE_HEADER_BYTES + contentBytes);
         ByteBuffer page = ByteBuffer.allocate(pages * PAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);

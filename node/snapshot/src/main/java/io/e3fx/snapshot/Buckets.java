@@ -39,7 +39,10 @@ final class Buckets {
     /** The buckets that make up a {@link SnapshotInfo}. */
     static final List<String> INFO_BUCKETS = List.of(META, LEASE, AUTH, USERS, ROLES, CLUSTER);
 
-    /** Main revision, an underscore and sub revision. A deletion has a further {@code t}. */
+    /**
+     * The length of a revision key: the main revision, an underscore and the sub revision. The key of a deletion has an
+     * extra {@code t} at the end.
+     */
     private static final int REVISION_BYTES = 17;
 
     private static final Comparator<ByteString> UNSIGNED = ByteString.unsignedLexicographicalComparator();
@@ -56,7 +59,10 @@ final class Buckets {
         return ByteBuffer.wrap(key).getLong();
     }
 
-    /** Absent for the empty row that {@code etcdutl snapshot restore --bump-revision} leaves. */
+    /**
+     * Decodes a row of the key bucket. Returns empty for the placeholder row that {@code etcdutl snapshot restore
+     * --bump-revision} writes.
+     */
     static Optional<Change> change(byte[] key, ByteBuffer value) throws IOException {
         long revision = revision(key);
         if (!value.hasRemaining()) {
@@ -166,7 +172,10 @@ final class Buckets {
         return value.length < Long.BYTES ? 0 : ByteBuffer.wrap(value).getLong();
     }
 
-    /** All ten buckets. Members and alarms stay empty: a restore starts a new cluster, which NOSPACE would block. */
+    /**
+     * Encodes all ten buckets. The member and alarm buckets stay empty, because a restore starts a new cluster, and an
+     * old NOSPACE alarm would block its writes.
+     */
     static SortedMap<String, Iterable<Pair>> encode(SnapshotInfo info, Iterable<Change> changes) {
         SortedMap<String, Iterable<Pair>> buckets = new TreeMap<>();
         Stream.of("alarm", "members", "members_removed", CLUSTER).forEach(name -> buckets.put(name, List.of()));

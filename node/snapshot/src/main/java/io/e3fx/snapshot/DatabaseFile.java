@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class DatabaseFile implements Closeable {
     private static final int HASH_BYTES = 32;
 
-    /** etcd recognizes the hash by the file's length modulo this. */
+    /** etcd detects a trailing SHA-256 by taking the file length modulo this size. */
     private static final int SECTOR_BYTES = 512;
 
     private static final int HEAD_BYTES = BoltMeta.MAX_PAGE_BYTES + BoltMeta.BYTES;

@@ -6,11 +6,11 @@ import java.util.Optional;
 
 /**
  * Whether etcd has accepted writes that a database lacks. etcd syncs a write to its WAL before it responds, but commits
- * {@code member/snap/db} in batches and replays the rest when it starts. We read only the database.
+ * {@code member/snap/db} in batches and replays the missing writes from the WAL on startup. We read only the database.
  */
 public sealed interface LaterWrites {
 
-    /** A file of {@code etcdctl snapshot save}, or a database whose WAL has no later write. */
+    /** No writes are missing: the file comes from {@code etcdctl snapshot save}, or its WAL has no later write. */
     record None() implements LaterWrites {}
 
     /**
@@ -20,7 +20,10 @@ public sealed interface LaterWrites {
      */
     record InWal(long count) implements LaterWrites {}
 
-    /** A member's database whose WAL is elsewhere, unreadable or incomplete. */
+    /**
+     * Writes may be missing: the file is a member's database, and its WAL is stored elsewhere, unreadable or
+     * incomplete.
+     */
     record Unknown() implements LaterWrites {}
 
     /**

@@ -98,7 +98,7 @@ public final class SnapshotFile implements Closeable {
         T read(SnapshotFile file, DoubleConsumer progress) throws IOException, InterruptedException;
     }
 
-    /** Reads a file while another thread verifies its SHA-256, which takes about as long. */
+    /** Reads a file while another thread verifies its SHA-256, because hashing takes about as long as reading. */
     static <T> T open(Path path, DoubleConsumer progress, Reading<T> reading) throws IOException, InterruptedException {
         double[] decompressed = {0};
         DatabaseFile file = DatabaseFile.open(locate(path), share -> {
@@ -136,8 +136,8 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Whether the file has a SHA-256, which was then verified. A member's database has none, and a
-     * copy that was made during writes may be inconsistent.
+     * Whether the file ends with a SHA-256; if so, the hash was verified on opening. A member's database has no hash,
+     * and may be inconsistent if it was copied during writes.
      */
     public boolean hasHash() {
         return file.hasHash();
@@ -156,8 +156,9 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Visits the retained changes in order. Those up to the compacted revision are the state at that revision: a key's first
-     * change may have any version or be a deletion, and an unfinished compaction leaves older changes too.
+     * Visits the retained changes in order. The changes up to the compacted revision represent the state at that
+     * revision. Therefore a key's first change may have any version or be a deletion, and an unfinished compaction
+     * leaves older changes too.
      *
      * @throws SnapshotException if the file is corrupt
      */

@@ -27,13 +27,13 @@ public final class SnapshotIndex {
 
     private final SnapshotFile file;
 
-    /** In revision order. */
+    /** All rows, in revision order. */
     private final List<Row> rows;
 
     /** The last row of each key, in key order. */
     private final List<Row> newest;
 
-    /** How many of the keys before each position of {@link #newest} exist at the current revision. */
+    /** For each position in {@link #newest}, the number of preceding keys that exist at the current revision. */
     private final int[] liveBefore;
 
     /** A put or a deletion, without its value. */
@@ -86,7 +86,9 @@ public final class SnapshotIndex {
             return Optional.ofNullable(previous);
         }
 
-        /** The entry as a keys-only read returns it. A deletion has only the key and the mod revision. */
+        /**
+         * Returns the entry without its value, like a keys-only read. A deletion has only the key and the mod revision.
+         */
         public KeyValue withoutValue() {
             return KeyValue.newBuilder()
                     .setKey(key())
@@ -167,7 +169,7 @@ public final class SnapshotIndex {
     }
 
     /**
-     * The keys of a range that exist at a revision, in key order. Lazy.
+     * The keys of a range that exist at a revision, in key order. The stream is lazy.
      *
      * @param rangeEnd as in etcd's API: empty for one key, a zero byte for all keys from {@code key} on
      * @param revision not below the compacted revision

@@ -27,9 +27,9 @@ public record SnapshotInfo(
     }
 
     /**
-     * A lease. Its keys are those whose newest version has its ID.
+     * A lease. A key is attached to the lease if the key's newest version has the lease's ID.
      *
-     * @param remainingSeconds at the last checkpoint; 0 without one
+     * @param remainingSeconds the remaining TTL at the last checkpoint; 0 if there was no checkpoint
      */
     public record Lease(long id, long grantedSeconds, long remainingSeconds) {}
 

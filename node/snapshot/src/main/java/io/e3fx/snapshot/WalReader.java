@@ -27,11 +27,17 @@ final class WalReader {
     private static final long ENTRY_RECORD = 2;
     private static final long SNAPSHOT_RECORD = 5;
 
-    /** Fields of {@code InternalRaftRequest}: put, delete, txn, lease grant and revoke, then the changes of auth, users and roles. */
+    /**
+     * The numbers of the {@code InternalRaftRequest} fields that represent writes: put, delete, txn, lease grant and
+     * revoke, and changes to auth, users and roles.
+     */
     private static final Set<Integer> WRITES =
             Set.of(4, 5, 6, 8, 9, 1000, 1011, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204);
 
-    /** Set in a v2 request, whether or not it is wrapped in an {@code InternalRaftRequest}. */
+    /**
+     * The number of a field that is set in every v2 request, whether or not the request is wrapped in an {@code
+     * InternalRaftRequest}.
+     */
     private static final int V2_FIELD = 2;
 
     private final long appliedIndex;
@@ -59,7 +65,8 @@ final class WalReader {
             isComplete = real.endsWith(Path.of("snap", "db"))
                     && reader.readFiles(real.resolveSibling("../wal").normalize());
         } catch (IOException _) {
-            // Reported as unknown, unless writes came before the problem: a crash may tear the last record.
+            // A crash may tear the last record, so writes found before the error are still reported. If none were
+            // found, the result is unknown.
             isComplete = false;
         }
         if (Thread.interrupted()) {
@@ -71,7 +78,7 @@ final class WalReader {
         return isComplete ? new LaterWrites.None() : new LaterWrites.Unknown();
     }
 
-    /** Returns whether the files have every entry from the applied one on. */
+    /** Reads the WAL files, and returns whether they contain every entry from the applied index onward. */
     private boolean readFiles(Path folder) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.list(folder)) {
@@ -88,7 +95,7 @@ final class WalReader {
             lastIndex = firstIndex(file) - 1;
             readFile(file);
         }
-        // A later snapshot may be a leader's, whose database has not replaced this one yet.
+        // A snapshot after the applied index may have come from a leader, and may not have replaced this database yet.
         return first >= 0 && Math.max(lastIndex, snapshotIndex) >= appliedIndex && snapshotIndex <= appliedIndex;
     }
 

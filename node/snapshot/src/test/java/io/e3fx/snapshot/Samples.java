@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
-/** A snapshot of etcd 3.5.30 with made-up data, and etcd's own responses to reads of all its keys. */
+/** A snapshot from etcd 3.5.30 with sample data, and the responses that etcd gave when all of its keys were read. */
 final class Samples {
     static final Path FOLDER = Path.of("src/test/resources/samples");
     static final Path FEATURES = FOLDER.resolve("features.db.gz");

@@ -93,7 +93,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void rewrittenPagesKeepTheHashOfSnapshotStatus() throws Exception {
+    void rewritingSnapshotPreservesItsStatusHash() throws Exception {
         Path copy = write(new SnapshotStream(new TreeMap<>(buckets(Samples.FEATURES))).readAllBytes());
         var crc = new CRC32C();
         buckets(copy).forEach((name, pairs) -> {
@@ -120,7 +120,7 @@ class SnapshotFileTest {
         }
     }
 
-    /** One change fills a leaf, and 100 leaves fill a branch. */
+    /** In this test, one change fills a leaf page, and 100 leaves fill a branch page. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 100, 101, 201})
     void writesTreesOfAnySize(int count) throws Exception {

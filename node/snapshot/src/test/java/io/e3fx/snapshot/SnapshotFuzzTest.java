@@ -14,7 +14,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mutated file is read or rejected, within the module's small heap and a time limit. {@code -De3fx.fuzz.seed} repeats a run. */
+/**
+ * Checks that a randomly mutated file is either read or rejected, within a small heap and a time limit. {@code
+ * -De3fx.fuzz.seed} repeats a run.
+ */
 class SnapshotFuzzTest {
     private static final int PAGE_BYTES = 4096;
     private static final int[] EDGE_VALUES = {0, 1, 2, -1, 0xffff, Integer.MAX_VALUE, Integer.MIN_VALUE};
@@ -52,7 +55,7 @@ class SnapshotFuzzTest {
         assertThat(isRejected(path)).isFalse();
     }
 
-    /** Includes valid page numbers, which produce cycles and shared pages. */
+    /** Returns a random number. Some results are valid page numbers, which produce cycles and shared pages. */
     private static int number(Random random, byte[] database) {
         return switch (random.nextInt(3)) {
             case 0 -> EDGE_VALUES[random.nextInt(EDGE_VALUES.length)];

@@ -63,7 +63,7 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
         return address.matches() && Integer.parseInt(address.group(2)) <= MAX_PORT;
     }
 
-    /** {@return whether it names a Unix domain socket, which need not have a host and a port} */
+    /** {@return whether the URL names a Unix domain socket, which need not have a host and a port} */
     public boolean isSocket() {
         return text.startsWith("unix");
     }

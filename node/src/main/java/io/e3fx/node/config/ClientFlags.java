@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Flags for the connections and authentication of v3 clients. Earlier releases ignore them, so no value prevents
- * startup.
+ * Flags for the connections and authentication of v3 clients. An invalid value does not prevent startup, because
+ * earlier releases ignored these flags.
  */
 final class ClientFlags {
     private static final Duration DEFAULT_TOKEN_TTL = Duration.ofMinutes(5);
 
-    /** As in gRPC for Go. */
+    /** The same minimum as in grpc-go. */
     private static final Duration MIN_KEEPALIVE_INTERVAL = Duration.ofSeconds(1);
 
     private static final Flag<Long> MAX_STREAMS = new Flag<>(

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The flags and feature gates of optional cluster features. Earlier releases ignore them, so no combination prevents a start. */
+/**
+ * The flags and feature gates of optional cluster features. An invalid combination does not prevent startup, because
+ * earlier releases ignored these settings.
+ */
 final class ClusterFlags {
     private static final Flag<Long> MAX_LEARNERS = used(
             "max-learners",
@@ -83,7 +86,7 @@ final class ClusterFlags {
             COMPACT_CHECK_TIME,
             EXPERIMENTAL_COMPACT_CHECK_TIME);
 
-    /** The gates that have an effect, with their flags in etcd 3.5. */
+    /** Maps each supported feature gate to the equivalent etcd 3.5 flag. */
     private static final Map<String, Flag<Boolean>> FLAGS_BY_GATE = Map.of(
             "LeaseCheckpoint",
             CHECKPOINT,
@@ -94,7 +97,7 @@ final class ClusterFlags {
             "CompactHashCheck",
             COMPACT_CHECK);
 
-    /** The default of all gates above. */
+    /** The feature gate that sets the default for all the gates above. */
     private static final String ALL_ALPHA = "AllAlpha";
 
     private ClusterFlags() {}
@@ -159,7 +162,7 @@ final class ClusterFlags {
         return entry.split("=", 2)[0].strip();
     }
 
-    /** Empty unless the entry is a name, an equals sign and a boolean. */
+    /** Parses the value of a {@code NAME=BOOLEAN} entry; returns empty for any other form. */
     private static Optional<Boolean> value(String entry) {
         String[] parts = entry.split("=", 2);
         try {

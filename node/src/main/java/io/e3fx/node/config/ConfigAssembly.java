@@ -89,7 +89,10 @@ final class ConfigAssembly {
         return urls;
     }
 
-    /** An unusable additional URL does not prevent a start, because earlier releases ignore these settings. */
+    /**
+     * Returns a warning for each unusable additional URL. Such a URL does not prevent startup, because earlier releases
+     * ignored these settings.
+     */
     static List<String> warnings(FlagValues settings) {
         return Stream.of(Flags.LISTEN_CLIENT_HTTP_URLS, Flags.LISTEN_METRICS_URLS)
                 .flatMap(flag -> settings.value(flag).stream()

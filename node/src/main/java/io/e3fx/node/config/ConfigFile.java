@@ -162,7 +162,7 @@ final class ConfigFile {
         if (!settings.isGiven(Flags.LISTEN_CLIENT_URLS) || settings.isGiven(Flags.ADVERTISE_CLIENT_URLS)) {
             return new LoadedSettings(settings, List.of());
         }
-        // etcd lets a file omit advertise-client-urls, but not the command line or the environment.
+        // In etcd, advertise-client-urls is optional in a file, but not on the command line or in the environment.
         String advertised = Flags.ADVERTISE_CLIENT_URLS.defaultText();
         try {
             settings = settings.plus(Flags.ADVERTISE_CLIENT_URLS, advertised);

@@ -66,7 +66,7 @@ final class FlagValues {
         return value(flag).equals(parsed(flag, flag.defaultText()));
     }
 
-    /** The URLs that were given, else the default; a flag that was given empty counts as not given. */
+    /** Returns the configured URLs, or the default if the flag is unset or empty. */
     List<NodeUrl> urls(Flag<List<NodeUrl>> flag) {
         var urls = value(flag);
         return urls.isEmpty() ? parsed(flag, flag.defaultText()) : urls;

@@ -83,7 +83,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      *
      * @param atStart whether to check on every restart
      * @param interval the time between the leader's checks of the current revision; zero disables them
-     * @param compactionInterval the time between its checks of the last compaction; zero disables them
+     * @param compactionInterval the time between the leader's checks of the last compaction; zero disables them
      */
     public record CorruptionChecks(boolean atStart, Duration interval, Duration compactionInterval) {}
 
@@ -138,8 +138,8 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      *
      * @param method an algorithm of RFC 7518, such as RS256, or EdDSA
      * @param publicKey verifies tokens
-     * @param privateKey signs them; the shared secret of an HMAC
-     * @param ttl the time after a login at which its token expires
+     * @param privateKey signs tokens; for HMAC, the shared secret
+     * @param ttl how long a token is valid after the login
      */
     public record Jwt(String method, Optional<Path> publicKey, Optional<Path> privateKey, Duration ttl) {}
 

@@ -40,7 +40,10 @@ final class OtherFlags {
 
     private static final Treatment UNUSED_DISCOVERY = new WithoutEffect("this member does not use discovery");
 
-    /** Ignored if --initial-cluster names the members; otherwise each member would bootstrap a cluster of its own. */
+    /**
+     * Ignored if --initial-cluster lists the members. Otherwise it is rejected, because each member would bootstrap a
+     * separate cluster.
+     */
     static final Flag<String> DISCOVERY_ENDPOINTS = new Flag<>("discovery-endpoints", FlagTypes.TEXT, "", DISCOVERY);
 
     static final List<Flag<?>> ALL = List.of(

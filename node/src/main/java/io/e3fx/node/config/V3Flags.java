@@ -99,7 +99,10 @@ final class V3Flags {
         return interval.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : interval;
     }
 
-    /** Unusable compaction settings do not prevent a start, because earlier releases accept any text. */
+    /**
+     * Returns warnings for unusable compaction settings. They do not prevent startup, because earlier releases accepted
+     * any text.
+     */
     static List<String> warnings(FlagValues settings) {
         if (retention(settings).isPresent()) {
             return List.of();
@@ -112,7 +115,7 @@ final class V3Flags {
                                 FlagTexts.quote(settings.value(COMPACTION_RETENTION))));
     }
 
-    /** Empty if the mode and the retention are not valid together. */
+    /** Returns the configured retention, or empty if its value is not valid for the compaction mode. */
     private static Optional<Retention> retention(FlagValues settings) {
         String text = settings.value(COMPACTION_RETENTION);
         Optional<Duration> period = text.isEmpty() ? Optional.of(Duration.ZERO) : period(text);

@@ -24,10 +24,10 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** The node tree of a YAML file. No objects are constructed, so tags have no effect and aliases are never expanded. */
 final class YamlNodes {
-    /** Far more than any member list needs. */
+    /** The maximum file size, far more than any member list needs. */
     static final int MAX_BYTES = 256 * 1024;
 
-    /** Settings need three levels of nesting, and the reader recurses once per level. */
+    /** Nesting is limited because the reader recurses once per level. Valid settings need only three levels. */
     static final int MAX_DEPTH = 16;
 
     private final Path path;

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * sleeps, but the clock keeps running on some systems. Thread-safe.
  */
 final class Deadlines {
-    /** The clock is read twice a second, so a longer gap was a pause of this process. */
+    /** The clock is read twice a second, so a gap longer than this means that the process was paused. */
     static final Duration MAX_GAP = Duration.ofSeconds(2);
 
     /**

@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 public final class Lessor implements LeaseTimes {
-    /** As in etcd, where it cannot be configured either. */
+    /** The same fixed interval as in etcd. */
     public static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
     private final Consensus consensus;
@@ -39,9 +39,9 @@ public final class Lessor implements LeaseTimes {
     private volatile CompletableFuture<?> checkpointing = CompletableFuture.completedFuture(null);
 
     /**
-     * The proposal number for each lease with an applied or pending checkpoint from this member. This map's lock orders
-     * the proposals. A member's proposals are applied in order or not at all, so a checkpoint never overtakes the entry
-     * that clears it.
+     * Maps each lease that this member has checkpointed to the number of its checkpoint proposal, which may still be
+     * pending. Proposals are made under this map's lock to fix their order. A member's proposals are applied in order
+     * or not at all, so a checkpoint is never applied after the entry that clears it.
      */
     private final Map<Long, Long> checkpointed = new ConcurrentHashMap<>();
 
@@ -88,10 +88,10 @@ public final class Lessor implements LeaseTimes {
     }
 
     /**
-     * Proposes the checkpoints that are due, if this member leads. To be called after {@link #tick}, on its thread, and only if all
-     * members know {@link io.e3fx.node.machine.DataFormat#THREE}.
+     * Proposes the checkpoints that are due, if this member is the leader. Call after {@link #tick}, on the same
+     * thread, and only if all members support {@link io.e3fx.node.machine.DataFormat#THREE}.
      *
-     * @param interval the time without a renewal or a checkpoint after which a lease gets one; whole seconds
+     * @param interval a lease is checkpointed this long after its last renewal or checkpoint; in whole seconds
      */
     public void checkpoint(Duration interval) {
         Applied applied = consensus.applied();
@@ -146,7 +146,10 @@ public final class Lessor implements LeaseTimes {
         });
     }
 
-    /** The renewal must start over afterwards: a new leader may have started the lease from the checkpoint meanwhile. */
+    /**
+     * Clears a lease's checkpoint. The caller must then repeat the renewal, because a new leader may have restarted the
+     * lease from the checkpoint in the meantime.
+     */
     private CompletableFuture<?> clearCheckpoint(V3Leases.Run run) {
         synchronized (checkpointed) {
             long number = checkpointProposals;
@@ -178,7 +181,8 @@ public final class Lessor implements LeaseTimes {
                         // With a newer leader, the barrier would have returned a later term.
                         applied.raftTerm() == term
                                 ? CompletableFuture.completedFuture(
-                                        // The state of the barrier may lack checkpoints from before this term began.
+                                        // Use the latest state: the state returned by the barrier may lack checkpoints
+                                        // from earlier terms.
                                         consensus.applied().state().v3().leases())
                                 : CompletableFuture.failedFuture(
                                         new NotCommittedException("this member is not tracking lease TTLs")));

@@ -70,7 +70,7 @@ public final class BatchCodec {
         return decode(new ByteArrayInputStream(bytes));
     }
 
-    /** As {@link #decode(byte[])}, from a stream that does not fail. */
+    /** Like {@link #decode(byte[])}, but reads from a stream, which must not throw I/O errors. */
     public static Batch decode(InputStream bytes) {
         Decoder in = new Decoder(bytes);
         try {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 public final class ClusterInfoCodec {
     private static final int VERSION = 3;
 
-    /** Written whenever there are no learners, for compatibility with older releases. */
+    /** The version that is written if there are no learners, for compatibility with older releases. */
     private static final int WITHOUT_LEARNERS = 2;
 
     /** The oldest version, which also lacks the data directory IDs from handshakes. */

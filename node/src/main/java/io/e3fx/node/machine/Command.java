@@ -51,7 +51,10 @@ public sealed interface Command<R> {
         return urls.stream().mapToInt(url -> url.text().length()).sum();
     }
 
-    /** Whether it raises the cluster to {@link DataFormat#THREE}, and so may be proposed only if all members know that. */
+    /**
+     * Whether this command upgrades the cluster to {@link DataFormat#THREE}. Such a command may be proposed only if all
+     * members support that format.
+     */
     default boolean needsFormatThree() {
         return (this instanceof AddLearner add && add.maxLearners() != 1)
                 || (this instanceof V3Operation<?> v3 && v3.request() instanceof V3Request.LeaseCheckpoint);

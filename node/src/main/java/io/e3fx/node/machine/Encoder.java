@@ -30,7 +30,7 @@ final class Encoder {
         out.write(value ? 1 : 0);
     }
 
-    /** An unsigned number: small ones take one byte. */
+    /** Writes an unsigned number; small values take one byte. */
     void number(long value) throws IOException {
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
@@ -40,7 +40,7 @@ final class Encoder {
         out.write((int) rest);
     }
 
-    /** A number that may be negative: small absolute values take one byte. */
+    /** Writes a signed number; values near zero take one byte. */
     void signed(long value) throws IOException {
         number((value << 1) ^ (value >> 63));
     }

@@ -38,7 +38,7 @@ public enum EtcdApi {
         return this == V2 ? V3 : V2;
     }
 
-    /** This API's user of that name, if it has the root role. */
+    /** Looks up a user of this API; returns empty unless the user has the root role. */
     public Optional<RootUser> rootUser(State state, String name) {
         return switch (this) {
             case V2 ->

@@ -36,7 +36,7 @@ import org.pcollections.TreePSet;
 public final class EtcdSnapshots {
     private EtcdSnapshots() {}
 
-    /** The file for {@code etcdctl snapshot save}. Takes time in proportion to the data. */
+    /** Encodes the state as a file for {@code etcdctl snapshot save}. Takes time in proportion to the data. */
     public static SnapshotStream write(Applied applied) {
         V3Store store = applied.state().v3();
         AuthStore auth = applied.state().v3Auth();
@@ -58,7 +58,10 @@ public final class EtcdSnapshots {
         return new SnapshotStream(info, () -> changes(history.iterator()));
     }
 
-    /** The older versions that are current at the compacted revision, and all changes from it on. */
+    /**
+     * Returns the history to save: the older versions that were still current at the compacted revision, followed by
+     * all changes from that revision onward.
+     */
     private static List<KeyValue> history(Keyspace keyspace) {
         long compacted = keyspace.compactedRevision();
         List<KeyValue> history = new ArrayList<>();
@@ -122,7 +125,7 @@ public final class EtcdSnapshots {
     }
 
     /**
-     * The first state of a cluster that is bootstrapped from a snapshot.
+     * Returns the initial state of a cluster that is bootstrapped from a snapshot.
      *
      * @throws InsufficientHeapException if the data does not fit into the heap
      * @throws IOException if the file is corrupt
@@ -147,7 +150,7 @@ public final class EtcdSnapshots {
                             TreePSet.empty()));
         }
         boolean hasCheckpoints = leases.values().stream().anyMatch(lease -> lease.checkpointSeconds() > 0);
-        // The sweep finishes a compaction that etcd had only scheduled.
+        // If etcd had scheduled a compaction but not finished it, the sweep finishes it.
         V3Store store = V3Store.restored(keyspace(log, info), new V3Leases(leases, leases.size(), 0), SpaceQuota.FREE)
                 .swept(Integer.MAX_VALUE);
         return new State(
@@ -191,7 +194,7 @@ public final class EtcdSnapshots {
     private static AuthStore auth(SnapshotInfo.Auth auth) {
         TreePMap<String, V3User> users = TreePMap.empty();
         for (SnapshotInfo.User user : auth.users()) {
-            // etcd stores any text as a hash; no password matches one that is not bcrypt.
+            // etcd accepts any text as a password hash. If the text is not a bcrypt hash, no password matches.
             Optional<V3PasswordHash> password = Optional.of(user.passwordHash().toStringUtf8())
                     .filter(hash -> !user.noPassword() && V3PasswordHash.isValid(hash))
                     .map(V3PasswordHash::new);

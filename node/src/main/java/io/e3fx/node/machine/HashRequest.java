@@ -8,11 +8,14 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Asks for the hash of the v3 keys. All healthy members that can compute it get the same result.
  *
- * @param revision the newest one that is hashed
+ * @param revision the newest revision included in the hash
  * @param compactedRevision the last compaction, on which the hash also depends
  */
 public record HashRequest(long revision, long compactedRevision) {
-    /** Empty if the state lacks the revision or is compacted differently. Takes time in proportion to the whole store. */
+    /**
+     * Computes the hash, or returns empty if the state lacks the revision or has a different compacted revision. Takes
+     * time proportional to the size of the store.
+     */
     public OptionalInt hash(State state) {
         Keyspace keyspace = state.v3().keyspace();
         return keyspace.revision() >= revision && keyspace.compactedRevision() == compactedRevision
@@ -20,7 +23,10 @@ public record HashRequest(long revision, long compactedRevision) {
                 : OptionalInt.empty();
     }
 
-    /** Hashes a member's state on a thread of its own. A member that is behind catches up first: under load, followers always are. */
+    /**
+     * Hashes a member's state on a separate thread. First waits for the member to catch up, because followers always
+     * lag under load.
+     */
     public CompletableFuture<OptionalInt> hashAsync(Consensus member) {
         Applied applied = member.applied();
         Keyspace keyspace = applied.state().v3().keyspace();

@@ -8,18 +8,27 @@ package io.e3fx.node.machine;
  * @param bytes the JVM's maximum heap size
  */
 public record Heap(long bytes) {
-    /** Beyond this size, requests in flight and the program need little more, so the keys get a larger share. */
+    /**
+     * The keys get a larger share of the heap above this size, because the program and in-flight requests need little
+     * additional memory.
+     */
     private static final long SMALL_BYTES = 384L << 20;
 
     /** The minimum heap that the program itself needs. */
     private static final long MIN_BYTES = 48L << 20;
 
-    /** The limit for any heap size, because a JSON request and its log entry must each fit in an array. */
+    /**
+     * The request size limit regardless of heap size, because a JSON request and its log entry must each fit in an
+     * array.
+     */
     public static final int MAX_REQUEST_BYTES = 512 << 20;
 
     private static final int DEFAULT_REQUEST_BYTES = 3 << 19;
 
-    /** Concurrent JSON requests of the maximum size each hold several copies. */
+    /**
+     * The heap needed per byte of the request limit: several maximum-size JSON requests may be in flight, and each is
+     * copied several times.
+     */
     private static final int HEAP_BYTES_PER_REQUEST_BYTE = 32;
 
     public static Heap ofThisProcess() {

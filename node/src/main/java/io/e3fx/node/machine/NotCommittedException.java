@@ -2,7 +2,7 @@ package io.e3fx.node.machine;
 
 /** The command was not committed and never will be, so it is safe to retry. */
 public final class NotCommittedException extends Exception {
-    /** The start of the message for a command above the limit of another member, whose ID follows. */
+    /** The message prefix for a command that exceeds another member's size limit. That member's ID is appended. */
     public static final String TOO_LARGE = "etcdserver: request is too large for member ";
 
     private static final long serialVersionUID = 1L;

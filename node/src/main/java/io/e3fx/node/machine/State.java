@@ -70,7 +70,10 @@ public record State(
         return V3Limit.of(this).bytes();
     }
 
-    /** Returns the state of a new cluster. As in etcd, each initial member consumes an index (case seed-transcript). */
+    /**
+     * Returns the state of a new cluster. As in etcd, each initial member consumes an index (recorded case
+     * seed-transcript).
+     */
     public static State initial(Membership membership) {
         int initialMembers = membership.members().size();
         V2 empty = new V2(V2Store.EMPTY, Auth.UNTOUCHED, WriteCounts.NONE);

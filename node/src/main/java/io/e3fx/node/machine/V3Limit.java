@@ -8,9 +8,9 @@ import io.e3fx.node.v3.V3Store;
 import java.util.Map;
 
 /**
- * The size limit of the v3 store, including history. It is the part of the {@link KeyLimit} that v2 does not use,
- * capped at three quarters of that limit (so that history never blocks v2 writes) and at the smallest {@code
- * --quota-backend-bytes}.
+ * The size limit of the v3 store, including history. It is the smallest of three values: the part of the {@link
+ * KeyLimit} that v2 does not use, three quarters of the key limit (so that history never blocks v2 writes), and the
+ * smallest {@code --quota-backend-bytes}.
  *
  * @param bytes the limit for {@link V3Store#bytes}
  * @param member the ID of the member that determines the limit

@@ -31,7 +31,7 @@ final class PeerConnection implements AutoCloseable {
     private final OutputStream out;
     private final int maxBytes;
 
-    // All guarded by the queue.
+    // The following fields are guarded by the queue's lock.
     private final Deque<Message> queue = new ArrayDeque<>();
     private boolean isWriting;
     private boolean isClosed;
@@ -159,7 +159,7 @@ final class PeerConnection implements AutoCloseable {
         try {
             connection.close();
         } catch (IOException e) {
-            return; // The connection is gone in any case.
+            return; // Ignore the error: the connection is gone anyway.
         }
     }
 }

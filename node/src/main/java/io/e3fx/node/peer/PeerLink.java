@@ -29,7 +29,7 @@ public final class PeerLink implements AutoCloseable {
     private final Supplier<Optional<Effect>> faults;
     private final Timeouts timeouts = new Timeouts();
 
-    // All guarded by this.
+    // The following fields are guarded by this.
     private final Map<Long, CompletableFuture<byte[]>> open = new HashMap<>();
     private final Queue<PeerConnection.Message> waiting = new ArrayDeque<>();
     private State state = State.CONNECTING;
@@ -48,7 +48,7 @@ public final class PeerLink implements AutoCloseable {
 
     @FunctionalInterface
     interface Dialer {
-        /** Blocks, for a bounded time. */
+        /** Connects to the peer. Blocks for a bounded time. */
         PeerConnection dial() throws IOException;
     }
 

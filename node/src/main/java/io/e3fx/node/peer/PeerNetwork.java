@@ -86,12 +86,12 @@ public final class PeerNetwork implements AutoCloseable {
         link.close();
     }
 
-    /** Connects to a URL where a member may be; the caller closes the connection. */
+    /** Connects to a peer URL whose member is not known yet. The caller closes the connection. */
     public PeerLink link(MemberUrl url) {
         return PeerLink.open(url.text(), () -> dial(url), Optional::empty);
     }
 
-    /** Whether a link to this URL has found another peer protocol there. */
+    /** Whether the peer at this URL was found to use an incompatible protocol. */
     public boolean isIncompatible(MemberUrl url) {
         return incompatibleUrls.contains(url);
     }

@@ -73,7 +73,8 @@ final class PeerSockets {
      * @throws IOException if the connection fails or times out
      */
     PeerConnection connect(MemberUrl url, InetSocketAddress address, Optional<MemberId> self) throws IOException {
-        // Not a SocketChannel: interrupting any writing thread would close it for all callers.
+        // Use a Socket, because interrupting any thread that writes to a SocketChannel would close the channel for all
+        // callers.
         Socket plain = new Socket(Proxy.NO_PROXY);
         try {
             prepare(plain);

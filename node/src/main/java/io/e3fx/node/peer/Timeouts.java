@@ -10,9 +10,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Timeouts for futures that nearly always complete in time, checked together every 10 ms while there are any. {@link
- * CompletableFuture#orTimeout} wakes a thread to set each one and again to cancel it, which costs as much as a call on loopback.
- * Thread-safe.
+ * Timeouts for futures that nearly always complete in time. Pending timeouts are checked together every 10 ms. This is
+ * cheaper than {@link CompletableFuture#orTimeout}, which wakes a thread to set each timeout and again to cancel it,
+ * costing as much as a loopback call. Thread-safe.
  */
 public final class Timeouts {
     /** Runs on the JDK's timer thread, as the actions of {@code orTimeout} do. */
@@ -33,7 +33,7 @@ public final class Timeouts {
         this.nextCheck = nextCheck;
     }
 
-    /** Fails {@code future} with a {@link TimeoutException} unless it completes in time; returns it. */
+    /** Fails {@code future} with a {@link TimeoutException} unless it completes in time. Returns the same future. */
     public <T> CompletableFuture<T> limit(CompletableFuture<T> future, Duration timeout) {
         ifIncomplete(future, timeout, () -> future.completeExceptionally(new TimeoutException()));
         return future;

@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code --force-new-cluster}: rewrites a member's data, before Ratis opens it, as that of a cluster of one. A snapshot of
- * the whole log, with all other members removed, replaces the log. The commit index is not stored, so entries whose outcome
- * was unknown are applied too.
+ * Implements {@code --force-new-cluster}: turns a member's data into a single-member cluster before Ratis opens it.
+ * Applies the whole log, removes all other members, and replaces the log with a snapshot of the result. The commit
+ * index is not stored, so entries that may not have been committed are applied too.
  */
 public final class ForceNewCluster {
     private static final Logger log = LoggerFactory.getLogger(ForceNewCluster.class);
@@ -43,16 +43,19 @@ public final class ForceNewCluster {
     private final UUID group;
     private final Path ratisFolder;
 
-    /** Exists during the rewrite, so that the next start finishes it, with or without the flag. */
+    /**
+     * A marker file that exists during the rewrite, so that the next start finishes an interrupted rewrite even without
+     * the flag.
+     */
     private final Path pending;
 
     /**
-     * Exists from the rewrite until the next start without the flag, so that a forgotten flag does not remove members
-     * again.
+     * A marker file that is created by the rewrite and deleted by the next start without the flag. It prevents a flag
+     * left on the command line from removing members again.
      */
     private final Path done;
 
-    /** Does not touch the data yet. */
+    /** The data is not changed until {@link #run} is called. */
     public ForceNewCluster(RaftSettings settings) {
         this.settings = settings;
         this.self = settings.self().member();
@@ -156,7 +159,7 @@ public final class ForceNewCluster {
     }
 
     private State withoutOthers(State before) {
-        // Changes nothing unless this member is a learner.
+        // Promote this member in case it is a learner; for a voter this has no effect.
         State state =
                 before.apply(new Command.PromoteMember(self, Instant.EPOCH)).next();
         for (MemberId other : before.membership().byId().minus(self).keySet()) {

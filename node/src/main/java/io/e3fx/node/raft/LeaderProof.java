@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * term, no newer leader had acknowledged a write when the check began (Raft dissertation, section 6.4, using terms
  * instead of heartbeats).
  *
- * <p>The voters of the previous majority are queried first, and the others only if those disagree or are slow.
- * Thread-safe and non-blocking.
+ * <p>The voters that formed the majority in the previous check are queried first. If they disagree or are slow, the
+ * remaining voters are queried too. Thread-safe and non-blocking.
  */
 final class LeaderProof {
     private final MemberId self;

@@ -39,8 +39,8 @@ final class QuorumReads implements LeaderProof.Peers {
     private final SharedCall<Applied> barriers = new SharedCall<>(this::byLeadersIndex);
 
     /**
-     * Limits each voter to one request in flight, so that an unresponsive voter is not flooded. Bounded by the number
-     * of members ever added.
+     * Limits each voter to one request in flight, so that an unresponsive voter is not flooded. The map has at most one
+     * entry per member ever added.
      */
     private final Map<MemberId, SharedCall<Term>> termRequests = new ConcurrentHashMap<>();
 

@@ -119,7 +119,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this(settings, limits(settings, maxRequestBytes), listener, measurements, clock, terminationListener);
     }
 
-    /** Ratis cannot read an entry above its limit, so the limit also covers a log that was written with a higher one. */
+    /**
+     * Returns limits that also fit the existing log, which may have been written with a higher limit. Ratis cannot read
+     * an entry that exceeds its entry size limit.
+     */
     private static RaftLimits limits(RaftSettings settings, int maxRequestBytes) throws IOException {
         int storedBytes = LogFiles.in(settings.storage().log()).maxFileBytes();
         return RaftLimits.of(settings.heap(), Math.max(RaftLimits.entryBytesFor(maxRequestBytes), storedBytes));
@@ -294,7 +297,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 : checkPeersAccept(entryBytes).thenCompose(_ -> commits.propose(command));
     }
 
-    /** A member cannot receive the log beyond an entry above its own limit, so such an entry is not proposed. */
+    /**
+     * Fails if the entry exceeds a peer's size limit, because that peer could receive neither this entry nor any later
+     * one.
+     */
     private CompletableFuture<Void> checkPeersAccept(int entryBytes) {
         return CompletableFuture.allOf(applied().state().membership().members().stream()
                 .map(ClusterMember::id)
@@ -331,8 +337,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     }
 
     /**
-     * Prepares a graceful stop: this member is no longer chosen as the successor of a stopping leader, and if it leads, it
-     * transfers the leadership. Blocks for at most two election timeouts.
+     * Prepares a graceful stop. Transfers leadership if this member is the leader, and prevents another stopping leader
+     * from selecting this member as its successor. Blocks for at most two election timeouts.
      */
     public void prepareToStop() {
         members.markStopping();
@@ -400,8 +406,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         if (reply.isSuccess()) {
             return CompletableFuture.completedFuture(null);
         }
-        // "Not leader" is inconclusive: a deposed leader also returns it for appended entries, which its successor may
-        // commit.
+        // A "not leader" error does not prove that the batch was rejected. A deposed leader also returns this error for
+        // entries that it has appended, and the next leader may commit them.
         boolean isRejected = reply.getException() instanceof LeaderNotReadyException
                 || reply.getException() instanceof LeaderSteppingDownException;
         return CompletableFuture.failedFuture(
@@ -418,7 +424,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         return members.requests();
     }
 
-    /** Whether commands of this data format may be proposed: all members can read it. */
+    /** Whether all members can read this data format, so that commands that need it may be proposed. */
     public boolean supports(DataFormat format) {
         return members.supports(format);
     }
@@ -442,7 +448,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         return leaderWatch.changes();
     }
 
-    /** Returns this member's division of the single Raft group. */
+    /**
+     * Returns this member's division, which is Ratis's term for a server's part in a Raft group. There is only one
+     * group.
+     */
     RaftServer.Division division() {
         try {
             return server.getDivision(groupId);
@@ -479,7 +488,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
     private final class Events implements ReplicatedState.Observer {
         private final Measurements measurements;
 
-        /** The members as of the last batch. */
+        /** The membership after the last applied batch. */
         private Membership membership;
 
         Events(Measurements measurements, Membership initial) {

@@ -50,7 +50,7 @@ final class RatisProperties {
         SizeInBytes entry = SizeInBytes.valueOf(limits.entryBytes());
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, entry);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(limits.entryBytes() + 4096L));
-        // Both default to 64 MB, which exceeds the smallest supported heap.
+        // Both queue limits default to 64 MB, which exceeds the smallest supported heap.
         SizeInBytes queued = SizeInBytes.valueOf(limits.queuedBytes());
         RaftServerConfigKeys.Log.setQueueByteLimit(properties, queued);
         RaftServerConfigKeys.Write.setByteLimit(properties, queued);

@@ -335,7 +335,10 @@ final class ReplicatedState extends BaseStateMachine {
         return NOTHING;
     }
 
-    /** Stops applying, and writes a last snapshot where that shortens the next start. Ratis closes the log after it. */
+    /**
+     * Stops applying entries, and writes a final snapshot if that would shorten the next startup. Ratis closes the log
+     * afterwards.
+     */
     @Override
     public void close() {
         observer.stopped();

@@ -37,7 +37,10 @@ final class ShutdownTransfer {
         this.timing = timing;
     }
 
-    /** Blocks for at most two election timeouts. Returns at once on a follower, and if no other voter keeps running. */
+    /**
+     * Transfers leadership, blocking for at most two election timeouts. Returns immediately if this member is a
+     * follower, or if all other voters are down or stopping.
+     */
     void run() throws InterruptedException {
         long deadlineNanos = System.nanoTime() + timing.longestElection().toNanos();
         for (MemberId voter : mostUpToDateFirst()) {
@@ -70,7 +73,7 @@ final class ShutdownTransfer {
     private void transferTo(MemberId voter, long deadlineNanos) throws InterruptedException {
         CompletableFuture<Void> transfer = administration.transferLeadership(voter);
         try {
-            // Ratis would wait out its timeout for a voter that begins to stop meanwhile.
+            // Keep checking the target: if it starts to shut down, Ratis would wait for its full timeout.
             while (!completesSoon(transfer)) {
                 if (System.nanoTime() - deadlineNanos >= 0 || !keepsRunning(voter, deadlineNanos)) {
                     log.info("leadership transfer abandoned to={}", voter);

@@ -1,14 +1,18 @@
 package io.e3fx.node.raft;
 
 /**
- * Decides when the next snapshot is due. On startup a member replays the log after its snapshot before the JIT has
- * warmed up, at a few thousand changes per second, so that part of the log is kept short. It may grow to the size of
- * the last snapshot, so that a few changes do not rewrite a large keyspace. Confined to the apply thread.
+ * Decides when the next snapshot is due. On startup a member replays the log entries that follow its snapshot. The JIT
+ * is still cold then, so replay handles only a few thousand changes per second, and the log tail must stay short. The
+ * tail may grow to the size of the last snapshot, so that a few changes do not rewrite a large keyspace. Confined to
+ * the apply thread.
  */
 final class SnapshotSchedule {
     private static final long MIN_CHANGES = 1_000;
 
-    /** Large values would fill the disk long before the change threshold is reached. */
+    /**
+     * Log size also triggers a snapshot, because large values would fill the disk long before the change threshold is
+     * reached.
+     */
     private static final long MIN_BYTES = 64L << 20;
 
     /** Replaying fewer changes than this takes negligible time. */

@@ -112,7 +112,7 @@ public final class StartupRequests {
         try {
             return Optional.of(decode.apply(bytes));
         } catch (CorruptDataException e) {
-            return Optional.empty(); // Another program, or another version of this one.
+            return Optional.empty(); // The peer is not e3fx, or runs an incompatible version.
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class Buckets {
     private Buckets() {}
 
-    /** {@code count} bounds, each twice the one before it. */
+    /** Returns {@code count} bounds that start at {@code first} and double each time. */
     static double[] doubling(double first, int count) {
         double[] bounds = new double[count];
         double bound = first;

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 /** Metrics of v3 calls by method and status, with the names that Go gRPC servers use. Thread-safe. */
 public final class CallMetrics {
-    /** From 5 ms to 10 s, as in etcd. */
+    /** Histogram buckets from 5 ms to 10 s, as in etcd. */
     private static final double[] SECONDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
 
     private final Counter started;

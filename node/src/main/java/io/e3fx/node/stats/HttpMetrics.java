@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * lock or label lookup.
  */
 public final class HttpMetrics {
-    /** From 0.5 ms to 2 s, as in etcd. */
+    /** Histogram buckets from 0.5 ms to 2 s, as in etcd. */
     private static final double[] SECONDS = Buckets.doubling(0.0005, 13);
 
     private static final int STATUSES = 600;

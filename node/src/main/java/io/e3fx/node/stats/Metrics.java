@@ -16,7 +16,7 @@ import java.time.Duration;
  * others start with {@code e3fx_}. Thread-safe.
  */
 public final class Metrics {
-    /** From 1 ms to 8 s, like etcd's disk histograms. */
+    /** Histogram buckets from 1 ms to 8 s, like those of etcd's disk metrics. */
     private static final double[] DISK_SECONDS = Buckets.doubling(0.001, 14);
 
     private static final PrometheusTextFormatWriter WRITER =

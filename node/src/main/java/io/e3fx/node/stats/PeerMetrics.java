@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Per-peer traffic metrics, with etcd's names. Thread-safe. */
 public final class PeerMetrics {
-    /** From 0.1 ms to 3 s, as in etcd. */
+    /** Histogram buckets from 0.1 ms to 3 s, as in etcd. */
     private static final double[] SECONDS = Buckets.doubling(0.0001, 16);
 
     private final Histogram roundTrips;

@@ -72,7 +72,8 @@ public final class DataFolder implements AutoCloseable {
                     identity(dataDir, log, member.resolve("identity"), source).startedAt(now.toEpochMilli());
             LogOwner owner = new LogOwner(log);
             if (isFirstStart) {
-                // Written first, so that even after a crash a directory with an identity also has a log.
+                // Write the log's owner file first, so that even after a crash a directory with an identity also has a
+                // log.
                 owner.write(identity.data());
             } else {
                 owner.check(identity);
@@ -118,7 +119,7 @@ public final class DataFolder implements AutoCloseable {
         return identity;
     }
 
-    /** Whether the member had no data before. */
+    /** Whether the member had no data before this start. */
     public boolean isFirstStart() {
         return isFirstStart;
     }
@@ -205,7 +206,7 @@ public final class DataFolder implements AutoCloseable {
                         + " empty directory");
             }
             BootstrapResult result = source.identify();
-            // Written before the identity, which marks the bootstrap as complete.
+            // Write the peers before the identity, because the identity file marks the bootstrap as complete.
             writePeers(file.resolveSibling(PEERS), result.peers());
             return result.identity();
         }

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Presents one certificate on the sockets that this member accepts, and another on those that it opens. */
 final class KeysByRole extends X509ExtendedKeyManager {
-    /** Marks the aliases of {@link #client}, which may equal those of {@link #server}. */
+    /**
+     * A prefix for the aliases of {@link #client}, which could otherwise collide with the aliases of {@link #server}.
+     */
     private static final String CLIENT = "client ";
 
     private final X509ExtendedKeyManager server;

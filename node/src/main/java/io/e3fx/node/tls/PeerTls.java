@@ -39,7 +39,8 @@ public final class PeerTls {
             if (files.outgoing().isEmpty()) {
                 throw e;
             }
-            // Earlier releases never read these two files, so they must not prevent a start.
+            // Retry without the separate client certificate and key. Earlier releases never read those files, so errors
+            // in them must not prevent startup.
             PeerTls plain = new PeerTls(new TlsSettings(
                     files.certificate(), files.key(), files.clients(), files.cipherSuites(), files.versions()));
             LOG.warn("--peer-client-cert-file is ignored: {}", e.getMessage());

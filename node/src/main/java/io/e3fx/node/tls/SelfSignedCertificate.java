@@ -77,7 +77,8 @@ public record SelfSignedCertificate(Path folder, List<String> hosts, int years) 
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             KeyPair keys = generator.generateKeyPair();
             Folders.createPrivate(folder);
-            // Delete the certificate first and write it last, so that a crash never leaves it with the wrong key.
+            // Delete the certificate first and write it last, so that a crash never leaves a certificate with the wrong
+            // key.
             Files.deleteIfExists(certificate());
             write(key(), "PRIVATE KEY", keys.getPrivate().getEncoded());
             write(certificate(), "CERTIFICATE", issue(keys, now.atOffset(ZoneOffset.UTC)));

@@ -18,7 +18,8 @@ import org.pcollections.TreePMap;
  */
 public record EventHistory(TreePMap<Long, V2Event> events, long oldestIndex, long etcdIndex, long bytes) {
     /**
-     * As in etcd; counts every write, expiry and refresh in the keyspace (cases watch-cleared, watch-history-refresh).
+     * As in etcd; counts every write, expiry and refresh in the keyspace (recorded cases watch-cleared,
+     * watch-history-refresh).
      */
     public static final int CAPACITY = 1000;
 

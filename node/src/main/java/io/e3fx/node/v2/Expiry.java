@@ -16,7 +16,7 @@ public record Expiry(Instant at) {
 
     /**
      * Returns the expiry {@code ttlSeconds} (unsigned) after {@code now}. A time beyond etcd's range (the year 2262)
-     * means no expiry (case ttl-huge).
+     * means no expiry (recorded case ttl-huge).
      */
     public static Expiry after(long ttlSeconds, Instant now) {
         if (ttlSeconds < 0 || ttlSeconds > LATEST.getEpochSecond()) {

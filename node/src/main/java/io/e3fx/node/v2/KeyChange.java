@@ -14,7 +14,7 @@ public sealed interface KeyChange {
 
     /**
      * An event and the subtree that it removed. When a directory is deleted, a watcher of a key inside it is notified
-     * only if that key existed (case watch-delete-parent).
+     * only if that key existed (recorded case watch-delete-parent).
      *
      * @param removed the removed node, or an empty directory if nothing was removed
      */

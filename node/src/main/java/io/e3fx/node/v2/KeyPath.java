@@ -73,7 +73,7 @@ public record KeyPath(List<Bytes> names) {
         return depth == names.size() ? this : new KeyPath(names.subList(0, depth));
     }
 
-    /** True for this path itself and for everything below it. */
+    /** Whether {@code other} is this path or one of its descendants. */
     public boolean isAtOrAbove(KeyPath other) {
         return other.names.size() >= names.size()
                 && other.names.subList(0, names.size()).equals(names);
@@ -106,7 +106,7 @@ public record KeyPath(List<Bytes> names) {
         return length;
     }
 
-    /** The text with its leading slash. */
+    /** Returns the path as text, with its leading slash. */
     public Bytes text() {
         byte[] text = new byte[textLength()];
         text[0] = '/';

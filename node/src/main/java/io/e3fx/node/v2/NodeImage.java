@@ -20,7 +20,7 @@ public record NodeImage(
         long modifiedIndex,
         long createdIndex) {
 
-    /** The image of a node as it is at {@code now}. */
+    /** Returns the image of a node at the time {@code now}. */
     public static NodeImage of(KeyPath key, TreeNode node, Instant now) {
         Optional<Bytes> value = node instanceof TreeNode.File file ? Optional.of(file.value()) : Optional.empty();
         boolean isDirectory = node instanceof TreeNode.Directory;

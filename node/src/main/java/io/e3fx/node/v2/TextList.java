@@ -4,13 +4,13 @@ import java.util.List;
 
 /**
  * A list of role names or patterns as the client sent it. An absent list differs from an empty one: responses show it
- * as {@code null} until an update turns it into {@code []} (cases auth-roles, auth-users). Immutable.
+ * as {@code null} until an update turns it into {@code []} (recorded cases auth-roles, auth-users). Immutable.
  *
  * @param texts in request order; empty if the list is absent
  * @param origin whether a list was sent
  */
 public record TextList(List<String> texts, Origin origin) {
-    /** No list was sent, or the JSON null. */
+    /** The request omitted the list, or set it to JSON null. */
     public static final TextList ABSENT = new TextList(List.of(), Origin.ABSENT);
 
     /** Whether a list was sent. */
@@ -31,12 +31,12 @@ public record TextList(List<String> texts, Origin origin) {
         }
     }
 
-    /** A list that was sent, maybe an empty one. */
+    /** Creates a list that was present in the request. It may be empty. */
     public static TextList of(List<String> texts) {
         return new TextList(texts, Origin.GIVEN);
     }
 
-    /** A list that was sent. */
+    /** Creates a list that was present in the request. */
     public static TextList of(String... texts) {
         return of(List.of(texts));
     }

@@ -46,7 +46,7 @@ final class Tree {
         return copyUp(spine, path, shorter);
     }
 
-    /** The directories from the root to the parent of {@code path}; missing ones are new. */
+    /** Returns the directories from the root to the parent of {@code path}, creating any that are missing. */
     private static List<Directory> spine(Directory root, KeyPath path, long newIndex) {
         List<Directory> spine = new ArrayList<>(path.depth());
         Directory directory = root;
@@ -59,7 +59,7 @@ final class Tree {
         return spine;
     }
 
-    /** Copies the spine from its last directory up to the root, with {@code node} in the last one. */
+    /** Puts {@code node} into the last directory of {@code spine}, copies each ancestor, and returns the new root. */
     private static Directory copyUp(List<Directory> spine, KeyPath path, TreeNode node) {
         TreeNode changed = node;
         for (int i = spine.size() - 1; i >= 0; i--) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Validates and applies auth changes, with the checks in etcd's order (cases auth-roles, auth-users,
+ * Validates and applies auth changes, with the checks in etcd's order (recorded cases auth-roles, auth-users,
  * auth-enable-errors). etcd splits a change into several requests; here it is atomic.
  */
 final class V2AuthRules {
@@ -173,7 +173,9 @@ final class V2AuthRules {
         return new Transition(auth, 0, new AuthOutcome.Rejected(rejection));
     }
 
-    /** An error that etcd detects only when it writes, so the auth directories are created anyway. */
+    /**
+     * Rejects a change but still creates the auth directories. Used for errors that etcd detects only when it writes.
+     */
     private static Transition rejectedOnWrite(Auth auth, AuthRejection rejection) {
         return new Transition(initialized(auth), initialWrites(auth), new AuthOutcome.Rejected(rejection));
     }

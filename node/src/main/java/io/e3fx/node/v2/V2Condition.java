@@ -21,7 +21,7 @@ public record V2Condition(Optional<Bytes> prevValue, long prevIndex) {
 
     /**
      * Returns the cause for error 101. It lists only the failed comparisons (cas-both and related cases), with the
-     * values verbatim (case cas-special-cause).
+     * values verbatim (recorded case cas-special-cause).
      */
     Bytes differenceFrom(TreeNode.File file) {
         List<Bytes> parts = new ArrayList<>();

@@ -35,7 +35,7 @@ public record V2Permissions(TextList read, TextList write) {
         return patterns.texts().stream().anyMatch(pattern -> covers(octets(pattern), access));
     }
 
-    /** An empty pattern covers nothing (etcd breaks the connection there). */
+    /** An empty pattern matches no key (etcd drops the connection in this case). */
     private static boolean covers(String pattern, AccessRequest access) {
         if (pattern.endsWith("*")) {
             return access.path().startsWith(pattern.substring(0, pattern.length() - 1));

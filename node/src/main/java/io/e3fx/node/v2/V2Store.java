@@ -15,14 +15,14 @@ import java.util.function.Function;
 
 /**
  * The immutable v2 keyspace. Each operation returns a new store or an error; {@code now} is used only to compute
- * remaining TTLs. The index increases by one on success and is unchanged on error (case get-index).
+ * remaining TTLs. The index increases by one on success and is unchanged on error (recorded case get-index).
  *
  * @param history the recent events and the current index
  */
 public record V2Store(Directory root, Expirations expirations, EventHistory history) {
     public static final V2Store EMPTY = new V2Store(Directory.ROOT, Expirations.NONE, EventHistory.EMPTY);
 
-    /** The empty value that a refresh uses if the file did not exist. */
+    /** The empty file that a refresh uses if the key did not exist. */
     private static final File NOTHING = new File(Bytes.EMPTY, 0, 0, Expiry.NEVER);
 
     /** Restores a keyspace from a snapshot, rebuilding the expirations from the tree. */
@@ -38,7 +38,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
     }
 
     /**
-     * Consumes an index for a change outside the keyspace, such as a membership change (case
+     * Consumes an index for a change outside the keyspace, such as a membership change (recorded case
      * cluster-member-add-remove).
      */
     public V2Store withIndexConsumed() {
@@ -139,7 +139,8 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
             when content instanceof Content.Value(Bytes value) && !value.isEmpty() ->
                 rejected(V2ErrorCode.NOT_A_FILE, path);
             case Lookup.Found(Directory old) -> {
-                // The response shows the new index, but the stored directory keeps its old one (case update-dir).
+                // The response shows the new index, but the stored directory keeps its old one (recorded case
+                // update-dir).
                 Directory next = old.expiring(expiry);
                 Visibility visibility = visibility(content);
                 NodeImage image = NodeImage.of(path, next, now).modifiedAt(etcdIndex() + 1);
@@ -173,7 +174,7 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
                 old -> removed(Action.COMPARE_AND_DELETE, path, old, now));
     }
 
-    /** Removes a file, or a directory as far as {@code deletion} allows. */
+    /** Removes a file, or a directory if {@code deletion} allows it. */
     public KeyChange delete(KeyPath path, Deletion deletion, Instant now) {
         if (path.isRoot()) {
             return rejected(V2ErrorCode.ROOT_IS_READ_ONLY, path);

@@ -24,8 +24,9 @@ public record WatchScope(KeyPath key, Depth depth) {
     }
 
     /**
-     * Whether a historical event matches. Hidden keys are included (case watch-hidden-history), and a directory removal
-     * matches every key that has its path as a string prefix (case watch-past-deleted-prefix).
+     * Whether a historical event matches. Hidden keys are included (recorded case watch-hidden-history), and a
+     * directory removal matches every key that has its path as a string prefix (recorded case
+     * watch-past-deleted-prefix).
      */
     boolean findsInHistory(V2Event event) {
         if (event.visibility() == V2Event.Visibility.REFRESH) {

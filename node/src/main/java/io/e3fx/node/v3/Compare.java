@@ -19,7 +19,7 @@ public record Compare(KeyRange keys, Result result, Target target) {
         LESS,
         NOT_EQUAL,
 
-        /** An unrecognized operator, which etcd treats as true (case txn-compare-unknown). */
+        /** An unrecognized operator, which etcd treats as true (recorded case txn-compare-unknown). */
         UNKNOWN
     }
 
@@ -41,7 +41,7 @@ public record Compare(KeyRange keys, Result result, Target target) {
     /** The lease attached to the key. */
     public record Lease(long lease) implements Target {}
 
-    /** An unrecognized target, which etcd treats as equal (case txn-compare-unknown). */
+    /** An unrecognized target, which etcd treats as equal (recorded case txn-compare-unknown). */
     public record Unknown() implements Target {}
 
     int bytes() {

@@ -48,7 +48,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
         return candidate.compareTo(key) < 0;
     }
 
-    /** True when {@code candidate} is in the range or lower. */
+    /** Whether {@code candidate} is inside the range or sorts before it. */
     boolean endsAfter(ByteString candidate) {
         if (rangeEnd.isEmpty()) {
             return candidate.compareTo(key) <= 0;
@@ -62,7 +62,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
      * @param others must be sorted
      */
     boolean isCoveredBy(List<KeyRange> others) {
-        // There is no empty key.
+        // Keys cannot be empty, so the lowest key is a single zero byte.
         Optional<ByteString> next = Optional.of(key.isEmpty() ? ZERO : key);
         for (KeyRange other : others) {
             if (next.filter(this::contains).isEmpty()) {
@@ -87,7 +87,7 @@ public record KeyRange(ByteString key, ByteString rangeEnd) implements Comparabl
         return key.length() + rangeEnd.length();
     }
 
-    /** By first key, then by end. */
+    /** Orders ranges by start key, then by range end. */
     @Override
     public int compareTo(KeyRange other) {
         return ORDER.compare(this, other);

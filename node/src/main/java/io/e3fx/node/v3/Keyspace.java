@@ -213,7 +213,7 @@ public record Keyspace(
         return new Keyspace(live, versions, log, revision, atRevision, 0, bytes, liveBytes);
     }
 
-    /** True while {@link #swept} has something to do. */
+    /** Whether compacted changes remain for {@link #swept} to process. */
     public boolean needsSweep() {
         return sweptChanges < log.size() && log.get(sweptChanges).modRevision() <= compactedRevision;
     }

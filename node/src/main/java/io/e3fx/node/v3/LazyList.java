@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param <E> the type of the elements
  */
 public final class LazyList<E> extends AbstractList<E> {
-    /** Results up to this size are ordinary lists, which keep no store reachable. */
+    /** Results up to this size are copied into ordinary lists, so that they do not keep an old store in memory. */
     public static final int MAX_EAGER_SIZE = 512;
 
     private final int size;

@@ -110,7 +110,10 @@ public final class PersistentList<E> extends AbstractList<E> implements RandomAc
         };
     }
 
-    /** The nodes that replace {@code node}: none when it is empty now, two when it has become too wide. */
+    /**
+     * Returns the nodes that replace {@code node} after the edit: usually one, none if it became empty, or two if it
+     * had to be split.
+     */
     private static Node[] edit(Node node, int position, int removed, Object[] added) {
         return switch (node) {
             case Leaf leaf -> {

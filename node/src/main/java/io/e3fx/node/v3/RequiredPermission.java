@@ -50,8 +50,8 @@ public sealed interface RequiredPermission {
                     V3Request.LeaseExpire _,
                     V3Request.LeaseCheckpoint _,
                     V3Request.SetQuota _ -> new Root();
-            // Alarms require root before they are proposed. Existing logs have entries of other
-            // users, which must replay.
+            // For alarms, the root role is checked before the proposal, not here. Existing logs contain alarm entries
+            // from other users, and those entries must still replay.
             case V3Request.LeaseGrant _, V3Request.Arm _, V3Request.Disarm _ -> new AnyUser();
             case V3Request.LeaseRevoke(long id) -> new LeaseKeys(V3Permission.Type.WRITE, id);
         };

@@ -18,7 +18,8 @@ public record Sort(Target target, Order order) {
     }
 
     /**
-     * etcd's sort orders. Without an order, only the pairs within the limit are sorted (case range-sort-target-alone-limit).
+     * etcd's sort orders. Without an order, only the pairs within the limit are sorted (recorded case
+     * range-sort-target-alone-limit).
      */
     public enum Order {
         NONE,

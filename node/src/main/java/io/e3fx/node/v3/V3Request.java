@@ -143,10 +143,10 @@ public sealed interface V3Request<R extends V3Response> {
     /** Changes an alarm or a quota. Not blocked by alarms. */
     sealed interface QuotaChange<R extends V3Response> extends V3Request<R> {}
 
-    /** Arms an alarm, which may be armed already. */
+    /** Raises an alarm. It is not an error if the alarm is already active. */
     record Arm(Alarm alarm) implements QuotaChange<V3Response.Alarms> {}
 
-    /** Disarms the alarms of a kind; those of all members when {@code member} is 0. */
+    /** Disarms a member's alarms of the given kind. Member 0 means all members. */
     record Disarm(long member, Alarm.Kind kind) implements QuotaChange<V3Response.Alarms> {}
 
     /** Publishes a member's quota; 0 means none. */

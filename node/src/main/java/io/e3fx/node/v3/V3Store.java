@@ -186,7 +186,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
                 : Optional.empty();
     }
 
-    /** Reads a range at a revision that can be read. */
+    /** Reads a range. The requested revision must be neither compacted nor in the future. */
     V3Response.Range read(V3Request.Range request) {
         List<KeyValue> inRange = inRange(request);
         if (request.options().contains(Option.COUNT_ONLY)) {
@@ -194,7 +194,8 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
         }
         List<KeyValue> candidates = candidates(request, inRange);
         int size = first(request.limit(), candidates).size();
-        // A long result must not capture these lists: a transaction can have thousands of ranges.
+        // A lazy result recomputes the lists above instead of keeping them in memory, because a transaction can have
+        // thousands of ranges.
         List<KeyValue> kvs = size <= LazyList.MAX_EAGER_SIZE
                 ? results(request, candidates).toList()
                 : LazyList.of(size, () -> results(request, candidates(request, inRange(request))));

@@ -17,7 +17,7 @@ public record V3User(String name, Optional<V3PasswordHash> password, TreePSet<St
         return roles.contains(V3Role.ROOT);
     }
 
-    /** A user without a password stays without one. */
+    /** Returns a copy with the new password. Has no effect on a user created without a password. */
     V3User withPassword(V3PasswordHash next) {
         return new V3User(name, password.map(_ -> next), roles);
     }

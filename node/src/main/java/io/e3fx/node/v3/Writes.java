@@ -7,8 +7,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The keys that operations put and delete. In a transaction no key may be put twice, or put and deleted: so a key changes
- * at most once in a revision. Deletions may overlap, as the second one finds nothing.
+ * The keys that operations put and delete. A transaction may not put a key twice, or both put and delete it, so a key
+ * changes at most once per revision. Deletions may overlap, because the second deletion finds nothing to delete.
  */
 final class Writes {
     private final NavigableSet<ByteString> puts = new TreeSet<>();

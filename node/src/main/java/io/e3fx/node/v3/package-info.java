@@ -7,8 +7,8 @@
  *
  * <p>Keys are stored in {@link io.e3fx.node.v3.PersistentList}, a custom persistent B+ tree. A range's count is the
  * distance between two positions, and its result is a view rather than a copy. pcollections' {@code TreePMap} has no
- * positional access, so counting would scan the range. {@code TreePVector} does, but with 100,000 keys it used 40 bytes
- * per element instead of 6, and each version is in three lists.
+ * positional access, so counting would scan the range. {@code TreePVector} has positional access, but with 100,000 keys
+ * it used 40 bytes per element instead of 6, and each version is in three lists.
  */
 @NullMarked
 package io.e3fx.node.v3;

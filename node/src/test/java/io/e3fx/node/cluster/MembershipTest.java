@@ -182,7 +182,7 @@ class MembershipTest {
     }
 
     @Test
-    void movesOnlyToOwnOrUnusedUrls() {
+    void peerUrlUpdateAcceptsOnlyOwnOrUnusedUrls() {
         var moved = done(three.move(ETCD1, urls("http://h:1")));
         assertThat(moved.member(ETCD1)).contains(ClusterMember.unstarted(ETCD1, "etcd1", urls("http://h:1")));
         assertThat(done(three.move(ETCD1, urls("http://etcd1:2380")))).isEqualTo(three);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** etcd 3.4.23 was tried with the same files; docs/etcd.md lists the differences. */
+/** The same files were tested with etcd 3.4.23; docs/etcd.md lists the differences. */
 class ConfigFileTest {
     @TempDir
     private Path folder;
@@ -54,7 +54,7 @@ class ConfigFileTest {
 
     @Test
     void acceptsEtcdSampleFile() throws Exception {
-        String sample = // its keys and values, without the comments
+        String sample = // etcd's sample file, without its comments
                 """
                 name: 'default'
                 data-dir:
@@ -119,7 +119,7 @@ class ConfigFileTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // 3.0
+                // From the sample file of etcd 3.0.
                 """
                 peer-transport-security:
                   ca-file:
@@ -128,17 +128,17 @@ class ConfigFileTest {
                   peer-client-cert-auth: false
                   peer-trusted-ca-file:
                 """,
-                // 3.3
+                // From the sample file of etcd 3.3.
                 """
                 client-transport-security: {ca-file: , client-cert-auth: false}
                 log-output: default
                 """,
-                // 3.5
+                // From the sample file of etcd 3.5.
                 """
                 peer-transport-security: {allowed-cn: , allowed-hostname: }
                 self-signed-cert-validity: 1
                 """,
-                // 3.6
+                // From the sample file of etcd 3.6.
                 """
                 tls-min-version: 'TLS1.2'
                 tls-max-version: 'TLS1.3'
@@ -150,7 +150,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void keyOfAnotherVersionOnlyWarnsIfSafeToIgnore() throws Exception {
+    void keyFromOtherEtcdVersionIsRejectedUnlessSafeToIgnore() throws Exception {
         assertThat(run("memory-mlock: true").warnings())
                 .containsExactly(
                         "--memory-mlock has no effect: it configures an etcd feature that this member does not have.");

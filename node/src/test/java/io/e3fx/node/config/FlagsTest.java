@@ -49,7 +49,7 @@ class FlagsTest {
     }
 
     @Test
-    void versionBeginsWithTheApiLevel() {
+    void versionOutputBeginsWithEtcdVersion() {
         assertThat(Usage.version("3.5.30", "1.2.3")).isEqualTo("etcd Version: 3.5.30\ne3fx Version: 1.2.3\n");
     }
 }

@@ -47,7 +47,7 @@ class V3FlagsTest {
                 .contains("auto compaction is disabled", "--auto-compaction-");
     }
 
-    /** The ticker counts in nanoseconds. */
+    /** Auto compaction measures time in nanoseconds, so the period must fit in a long. */
     @ParameterizedTest
     @CsvSource({"999999999999", "9223372036854775807", "99999999999999999999h"})
     void longPeriodDoesNotOverflow(String text) throws Exception {

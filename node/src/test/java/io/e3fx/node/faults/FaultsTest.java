@@ -49,7 +49,7 @@ final class FaultsTest {
     }
 
     @Test
-    void refuseOverridesDropAndDropOverridesSummedDelays() {
+    void faultPrecedenceIsRefuseThenDropThenSumOfDelays() {
         faults.begin(everything(new Effect.Delay(Duration.ofMillis(5))), MINUTE);
         faults.begin(new Fault(ONE, EnumSet.of(Direction.IN), new Effect.Delay(Duration.ofMillis(7))), MINUTE);
         assertThat(faults.on(ONE, Direction.IN)).contains(new Effect.Delay(Duration.ofMillis(12)));

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchCodecTest {
     private static final Origin ORIGIN = new Origin(new MemberId(0xade526d28b1f92f7L), 3);
 
-    /** Version, origin, sequence and count; then one line for each command. */
+    /** An encoded batch: version, origin, sequence and count; then one line for each command. */
     private static final String ALL_COMMANDS = """
             01f7a5fed8a8dac9f2ad0103ac0215
             0180e2de8d0e959aef3a020161016201013101f8e2de8d0e959aef3a
@@ -86,7 +86,7 @@ class BatchCodecTest {
         assertRoundTrips(new Batch(ORIGIN, 1, List.of(set("/d".repeat(5000), "v".repeat(1 << 20)))));
     }
 
-    /** The log of an older release must stay readable: no change of the code may change these bytes. */
+    /** These bytes must never change, because logs written by older releases must stay readable. */
     @Test
     void encodingIsStable() {
         byte[] settled = HexFormat.of().parseHex(ALL_COMMANDS.replace("\n", ""));

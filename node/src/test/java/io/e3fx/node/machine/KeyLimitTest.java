@@ -32,7 +32,7 @@ class KeyLimitTest {
     private static final long EMPTY_BYTES = 168;
     private static final long NODE = 168;
 
-    /** A key of one letter with a value of 100 bytes. */
+    /** The size of a one-letter key with a 100-byte value. */
     private static final long ENTRY = NODE + 1 + 100;
 
     private static final String VALUE = "v".repeat(100);
@@ -46,7 +46,7 @@ class KeyLimitTest {
     }
 
     @Test
-    void errorNamesLimitAndRemedy() {
+    void errorMessageIncludesLimitAndRemedy() {
         State state = with(EMPTY_BYTES, State.initial(THREE));
 
         StoreError error = rejection(state, set("/a", VALUE));

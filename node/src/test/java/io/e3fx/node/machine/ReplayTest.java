@@ -72,7 +72,7 @@ class ReplayTest {
         assertThat(snapshot(often)).containsExactly(snapshot(once));
     }
 
-    /** Long enough to truncate the event history and to reach the key limit. */
+    /** The run is long enough to truncate the event history and to reach the key limit. */
     @ParameterizedTest
     @ValueSource(longs = 8)
     void truncatesLongHistoryDeterministically(long seed) {

@@ -35,7 +35,10 @@ final class Samples {
 
     private static final List<String> NAMES = List.of("a", "b", "_h", "\u00e9");
 
-    /** Too small for the random keys, too small for their events, and large enough for both. */
+    /**
+     * Three capacities: the first is too small for the random keys, the second is too small for their events, and the
+     * third fits both.
+     */
     private static final List<Integer> CAPACITIES = List.of(12_000, 100_000, 1 << 24);
 
     private Samples() {}

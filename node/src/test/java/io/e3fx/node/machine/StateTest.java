@@ -124,7 +124,7 @@ class StateTest {
                 .isEqualTo(new State.Transition<>(state, Optional.of(Membership.Problem.ID_NOT_FOUND), List.of()));
     }
 
-    /** As counted on etcd 3.4.23. */
+    /** The expected indexes were observed on etcd 3.4.23. */
     @Test
     void membershipChangesAdvanceIndexLikeEtcd() {
         State state = State.initial(ONE);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class V3LimitTest {
     private static final int PAIR = 1000;
 
-    /** A key of one letter and a value that make {@link #PAIR} bytes. */
+    /** The value length at which an entry with a one-letter key takes {@link #PAIR} bytes. */
     private static final int VALUE = PAIR - 128 - 1;
 
     @Test

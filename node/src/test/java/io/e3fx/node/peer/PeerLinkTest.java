@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls over real connections. */
+/** Tests peer calls over real connections. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 final class PeerLinkTest {
     private static final int MAX_BYTES = 32 << 20;
@@ -122,7 +122,10 @@ final class PeerLinkTest {
         }
     }
 
-    /** A leader sends nothing else while it waits for the response to a piece of a snapshot. */
+    /**
+     * The call must fail without any further traffic, because a leader sends nothing else while it waits for the
+     * response to a snapshot chunk.
+     */
     @Test
     void droppedCallFailsOnceFaultIsHealed() throws Exception {
         Faults faults = new Faults(System::nanoTime);
@@ -152,7 +155,7 @@ final class PeerLinkTest {
     }
 
     @Test
-    void completesEveryCallWheneverConnectionBreaks() throws Exception {
+    void noCallHangsWhenConnectionBreaksRepeatedly() throws Exception {
         try (PeerServer _ = serve()) {
             link = network.link(MEMBER);
             List<CompletableFuture<byte[]>> calls = new ArrayList<>();
@@ -208,7 +211,7 @@ final class PeerLinkTest {
     }
 
     @Test
-    void callsWaitForReconnectAfterPeerHasCalled() throws Exception {
+    void callAfterRetryNowWaitsForReconnect() throws Exception {
         link = network.link(MEMBER);
         while (link.isReachable()) {
             Thread.onSpinWait();
@@ -219,7 +222,7 @@ final class PeerLinkTest {
         }
     }
 
-    /** A frozen process accepts connections, and reads nothing; its callers must not freeze, too. */
+    /** A frozen process accepts connections but reads nothing. Its callers must not block. */
     @Test
     void doesNotBlockOnFrozenPeer() throws Exception {
         try (ServerSocket silent = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {
@@ -246,7 +249,7 @@ final class PeerLinkTest {
         });
     }
 
-    /** The first release spoke gRPC, which greets with a frame of its own. */
+    /** The first release used gRPC between peers, so it sends an HTTP/2 frame instead of our greeting. */
     @Test
     void rejectsIncompatibleRelease() throws Exception {
         try (ServerSocket other = new ServerSocket(url.port(), 50, InetAddress.getByName("127.0.0.1"))) {

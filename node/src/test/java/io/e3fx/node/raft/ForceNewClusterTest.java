@@ -53,7 +53,7 @@ class ForceNewClusterTest {
                 assertThat(lookup(cluster, added, "/k" + i)).isInstanceOf(Lookup.Found.class);
             }
 
-            // Starting once without the flag re-arms it.
+            // After one start without the flag, the flag takes effect again.
             cluster.stopAll();
             cluster.forced.clear();
             cluster.start(survivor);

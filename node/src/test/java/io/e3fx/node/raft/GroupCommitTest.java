@@ -305,7 +305,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void snapshotContainingBatchReportsUnknownOutcomeAndContinues() throws Exception {
+    void reportsUnknownOutcomeAndContinuesIfSnapshotContainsBatch() throws Exception {
         GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();

@@ -63,7 +63,7 @@ final class InjectedFaultsTest {
     @MethodSource("cuts")
     void partitionedLeaderStepsDownAndRejoinsAsFollower(Effect cut) throws Exception {
         MemberId old = cluster.leader();
-        // An earlier read must not vouch for a later one.
+        // Read once before the partition: this leadership check must not be reused for a later read.
         cluster.member(old).readBarrier().get(30, TimeUnit.SECONDS);
         Applied stale = cluster.member(old).applied();
         begin(old, new Fault(Optional.empty(), BOTH, cut));
@@ -128,7 +128,7 @@ final class InjectedFaultsTest {
         assertThat(cluster.member(leader).leadership().role()).isEqualTo(Leadership.Role.LEADER);
     }
 
-    /** Otherwise messages would queue up, because heartbeats are less than 100 ms apart. */
+    /** If delays accumulated, messages would queue up, because heartbeats are less than 100 ms apart. */
     @Test
     void injectedDelayDoesNotAccumulateAcrossWrites() throws Exception {
         cluster.close();
@@ -150,7 +150,8 @@ final class InjectedFaultsTest {
     void resolvesLostTransferResponseByCheckingLeader() throws Exception {
         MemberId leader = cluster.leader();
         MemberId contacted = cluster.follower();
-        // The request is lost. The next call after the healing breaks the connection, so that its outcome is unknown.
+        // Drop the transfer request. After the fault is cleared, the next call breaks the connection, which leaves the
+        // outcome of the transfer unknown.
         begin(contacted, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
         CompletableFuture<Leadership> transfer =
                 cluster.member(contacted).administration().makeLeader(leader);

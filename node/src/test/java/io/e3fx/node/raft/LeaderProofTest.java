@@ -168,7 +168,7 @@ class LeaderProofTest {
     }
 
     @Test
-    void nextProofProbesOnlyTheLastMajority() {
+    void nextCheckQueriesOnlyVotersOfPreviousMajority() {
         CompletableFuture<Void> proof = confirmAfterAMajorityWith(C);
         assertThat(probed).containsOnlyKeys(C);
         assertThat(proof).isNotDone();

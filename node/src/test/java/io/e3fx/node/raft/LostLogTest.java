@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A log that lost committed entries, and the similar states that a crash leaves. */
+/** Tests that a log that has lost committed entries is distinguished from the similar states that a crash leaves. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class LostLogTest {
     private static final String INCOMPLETE = "its Raft log is incomplete";
@@ -105,10 +105,13 @@ class LostLogTest {
                 .hasMessageNotContaining("--force-new-cluster");
     }
 
-    /** The open file is renamed, the next one is created and filled with zeros, and only then gets its header. */
+    /**
+     * To start a new segment, Ratis renames the open file, creates the next file, fills it with zeros, and only then
+     * writes its header.
+     */
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1 << 16})
-    void startsAfterCrashBetweenTwoFiles(int nextFileBytes) throws Exception {
+    void startsAfterCrashDuringSegmentRollover(int nextFileBytes) throws Exception {
         takeSnapshot();
         long lastIndex = cluster.member(id).applied().raftIndex();
         cluster.stop(id);

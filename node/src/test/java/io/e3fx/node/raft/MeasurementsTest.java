@@ -53,7 +53,7 @@ class MeasurementsTest {
                     .filter(id -> !id.equals(leader) && !id.equals(down))
                     .findAny()
                     .orElseThrow();
-            // While the members came up one after the other, some could not be reached.
+            // Failures may already have been counted, because the members started one after another.
             long failedBefore = measured.failed(down);
             long othersFailedBefore = measured.failed(other);
             cluster.stop(down);

@@ -40,7 +40,7 @@ class RaftBootstrapTest {
         }
     }
 
-    /** The election timeout is longer than this test may take. */
+    /** The election timeout is longer than the test timeout, so the test fails if a member waits for it. */
     @Test
     void simultaneousStartSkipsElectionTimeout() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {

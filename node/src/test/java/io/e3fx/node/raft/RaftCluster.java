@@ -69,7 +69,10 @@ import org.apache.ratis.util.ProtoUtils;
 public final class RaftCluster implements AutoCloseable {
     public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** The election timeout for a test that needs one leader throughout. With the default, a pause of the JVM deposes it. */
+    /**
+     * The election timeout for a test that needs one leader throughout. With the default timeout, a JVM pause could
+     * cause a leader change.
+     */
     static final Duration KEEPS_FIRST_LEADER = Duration.ofMinutes(2);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -473,7 +476,7 @@ public final class RaftCluster implements AutoCloseable {
 
         @Override
         public void changed(Applied applied, Changes changes) {
-            // Only whole states matter to these tests.
+            // These tests count only state replacements, not individual changes.
         }
 
         @Override

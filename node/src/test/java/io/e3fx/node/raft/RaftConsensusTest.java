@@ -96,7 +96,7 @@ class RaftConsensusTest {
             for (int i = 0; i < 20; i++) {
                 cluster.set(follower, "/k" + i, "x");
             }
-            // If each write waited for a heartbeat, it would take 20 of them.
+            // If each write waited for a heartbeat, the writes would take 20 heartbeat intervals.
             assertThat(Duration.between(begin, Instant.now())).isLessThan(cluster.heartbeat.multipliedBy(5));
         }
     }
@@ -249,7 +249,7 @@ class RaftConsensusTest {
             cluster.start(away);
             cluster.set(away, "/back", "x");
             cluster.awaitSameState();
-            // Once at bootstrap, once at the restart, and once by the leader's snapshot.
+            // The state is replaced three times: at bootstrap, at the restart, and by the leader's snapshot.
             assertThat(cluster.replacements.get(away)).isEqualTo(3);
             assertThat(cluster.failures).isEmpty();
         }

@@ -135,7 +135,10 @@ class RaftFaultTest {
         }
     }
 
-    /** The leader has the longest log, so no other member can lead; Ratis would have it wait for ten seconds. */
+    /**
+     * Only the old leader can win, because it has the longest log. By default, Ratis would make it wait ten seconds
+     * before campaigning.
+     */
     @Test
     void reelectsLeaderQuicklyWhenFollowerReturns() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {

@@ -59,7 +59,7 @@ class RaftLearnerTest {
             MemberId learner = cluster.addLearner(voter);
             assertThat(cluster.change(voter, promotion(learner))).contains(Membership.Problem.NO_LEARNER_IN_SYNC);
             join(cluster, learner, voter);
-            // Once at its start, and once by the leader's snapshot.
+            // The state is replaced once at startup, and again by the leader's snapshot.
             assertThat(cluster.replacements.get(learner)).isGreaterThan(1);
 
             cluster.stopAll();
@@ -99,8 +99,8 @@ class RaftLearnerTest {
     }
 
     /**
-     * Two of the four voters are not a majority, and the learner, which Ratis started as a listener, does not know of
-     * its promotion.
+     * The learner's vote is needed, because two of four voters are not a majority. Ratis started the learner as a
+     * listener, and the learner does not know that it was promoted.
      */
     @Test
     void promotedLearnerVotesWhenLeaderDiesDuringPromotion() throws Exception {

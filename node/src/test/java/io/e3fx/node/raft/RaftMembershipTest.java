@@ -81,7 +81,7 @@ class RaftMembershipTest {
             cluster.awaitVoters(initialMember, second);
             cluster.set(second, "/after", "1");
             cluster.awaitSameState();
-            // Once at its start, and once by the leader's snapshot.
+            // The state is replaced once at startup, and again by the leader's snapshot.
             assertThat(cluster.replacements.get(second)).isGreaterThan(1);
         }
     }
@@ -261,7 +261,7 @@ class RaftMembershipTest {
         }
     }
 
-    /** Two of three must be enough, so the moved member is needed. */
+    /** With one of the three members stopped, the quorum depends on the member whose URL has changed. */
     @Test
     void memberKeepsVotingAfterPeerUrlChange() throws Exception {
         try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
@@ -289,7 +289,10 @@ class RaftMembershipTest {
         }
     }
 
-    /** Otherwise it would dial a moved member's old address after a restart, and the two might never connect. */
+    /**
+     * Without the saved URLs, a restarted member would dial a moved peer's old address, and the two might never
+     * connect.
+     */
     @Test
     void persistsLatestPeerUrlsOnShutdown() throws Exception {
         try (RaftCluster cluster = running(folder, 2, NO_SNAPSHOTS)) {

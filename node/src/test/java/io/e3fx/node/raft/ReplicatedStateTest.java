@@ -86,7 +86,7 @@ class ReplicatedStateTest {
                 new Failures());
     }
 
-    /** Closed at once, so that it holds no file open. */
+    /** Returns an instance that is already closed, so that the test leaves no file open. */
     private static AppliedIndexFile appliedIndex(Path folder) throws IOException {
         try (AppliedIndexFile file = new AppliedIndexFile(folder.resolve("applied-index"), 1)) {
             return file;

@@ -102,7 +102,7 @@ class SharedCallTest {
         assertThat(broken.call()).isCompletedWithValue(APPLIED);
     }
 
-    /** Each read of a chain begins the next one, all on one thread. */
+    /** Each completed read starts the next read, all on one thread. */
     @Test
     void synchronousBarriersDoNotOverflowStack() {
         AtomicInteger done = new AtomicInteger();

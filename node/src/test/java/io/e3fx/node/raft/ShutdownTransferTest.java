@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The election timeout is longer than a test may take, so only a transfer changes the leader, and nothing waits for it. */
+/**
+ * The election timeout is longer than the test timeout. So only a transfer can change the leader, and a test fails if
+ * anything waits for the election timeout.
+ */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
 class ShutdownTransferTest {
     @TempDir

@@ -233,7 +233,7 @@ class DataFolderTest {
     }
 
     @Test
-    void permissionErrorNamesFile() {
+    void permissionErrorIncludesFileName() {
         assertThat(DataFolder.reason(new AccessDeniedException("/data/member")))
                 .isEqualTo("permission denied (/data/member)");
     }
@@ -334,7 +334,7 @@ class DataFolderTest {
         Files.delete(member("identity"));
         Files.writeString(member("identity.tmp"), "na");
         open(new Flags("a", "t", PAIR)).close();
-        // The identity is there, and Ratis has not begun its log.
+        // Open again, now that the identity exists but Ratis has not created its log.
         open(new Flags("a", "t", PAIR)).close();
     }
 

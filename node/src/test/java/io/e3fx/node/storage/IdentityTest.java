@@ -154,7 +154,7 @@ class IdentityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "nonsense", "http://b.example", "http://127.0.0.1:2380", "ftp://b:1"})
-    void reportsInitialMemberWithoutOwnUrl(String url) throws Exception {
+    void reportsInitialMemberWithInvalidOrDuplicateUrl(String url) throws Exception {
         corrupt("founder.b=.*", "founder.b=" + url);
         assertCorrupt("");
     }

@@ -6,7 +6,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
-/** A handshake without a network. */
+/** Performs TLS handshakes in memory, without a network. */
 final class Handshake {
     private static final int MAX_STEPS = 100;
 

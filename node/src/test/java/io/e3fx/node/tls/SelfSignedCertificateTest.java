@@ -15,7 +15,7 @@ class SelfSignedCertificateTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     @Test
-    void coversItsHostsAndIsReusedUntilExpiredOrCorrupt(@TempDir Path folder) throws Exception {
+    void certificateMatchesItsHostsAndIsReusedUntilExpiredOrCorrupt(@TempDir Path folder) throws Exception {
         var files = new SelfSignedCertificate(folder.resolve("a", "b"), List.of("localhost", "127.0.0.1", "::1"), 30);
 
         X509Certificate first = created(files, NOW);

@@ -34,7 +34,7 @@ public final class TestTls {
         }
     }
 
-    /** A server with {@code NAME.pem} and {@code NAME.key}. */
+    /** Returns the settings of a server that uses {@code NAME.pem} and {@code NAME.key}. */
     public static TlsSettings files(String name, Clients clients) {
         return new TlsSettings(file(name + ".pem"), file(name + ".key"), clients, List.of(), Versions.BOTH);
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Covers case auth-enable-errors and the indexes that each change consumes. */
+/** Covers recorded case auth-enable-errors and the indexes that each change consumes. */
 class AuthEnableTest {
     private final V2AuthRun run = new V2AuthRun();
 
@@ -18,7 +18,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void enablingCreatesGuestRoleWithExtraIndex() {
+    void enablingCreatesGuestRoleAndConsumesExtraIndex() {
         run.withUser("root");
 
         assertThat(run.apply(new V2AuthChange.Enable())).isEqualTo(new AuthOutcome.Done());
@@ -48,7 +48,7 @@ class AuthEnableTest {
     }
 
     @Test
-    void firstWriteAdvancesIndexByFourExtra() {
+    void firstWriteConsumesFourExtraIndexes() {
         V2AuthRun first = V2AuthRun.untouched().withUser("a");
         assertThat(first.indexesTaken()).isEqualTo(5);
 

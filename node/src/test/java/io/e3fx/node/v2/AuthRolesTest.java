@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Covers case auth-roles and other observed etcd behaviour. */
+/** Covers recorded case auth-roles and other observed etcd behaviour. */
 class AuthRolesTest {
     private static final String NOT_UPDATED = "auth: Role not updated. Use grant/revoke to update the role.";
 

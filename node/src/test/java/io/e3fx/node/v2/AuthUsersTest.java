@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Covers case auth-users and other observed etcd behaviour. */
+/** Covers recorded case auth-users and other observed etcd behaviour. */
 class AuthUsersTest {
     private static final String NOT_UPDATED = "auth: User not updated. Use grant/revoke/password to update the user.";
 
@@ -112,7 +112,7 @@ class AuthUsersTest {
     }
 
     @Test
-    void rootAlwaysHasItsRole() {
+    void rootUserAlwaysHasRootRole() {
         assertThat(run.apply(put("root", TextList.ABSENT)))
                 .isEqualTo(new AuthOutcome.UserCreated(new V2User("root", OLD, TextList.of("root"))));
 

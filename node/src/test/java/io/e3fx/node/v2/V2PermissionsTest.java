@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests v2 permissions (case auth-flow). */
+/** Tests v2 permissions (recorded case auth-flow). */
 class V2PermissionsTest {
     @ParameterizedTest
     @CsvSource({

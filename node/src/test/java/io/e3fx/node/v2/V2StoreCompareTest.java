@@ -116,7 +116,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void rejectsDeleteWith101IfConditionFails() {
+    void rejectsDeleteWithError101IfConditionFails() {
         V2Condition both = new V2Condition(Optional.of(Bytes.of("x")), 9);
 
         assertThat(keys.rejects(store -> store.compareAndDelete(key("/a"), both, NOW)))
@@ -133,7 +133,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void rejectsMissingKeyWith100() {
+    void rejectsMissingKeyWithError100() {
         StoreError missing = error(KEY_NOT_FOUND, "/x", 2);
 
         assertThat(keys.rejects(store -> swap(store, "/x/y", hasIndex(2)))).isEqualTo(missing);
@@ -142,7 +142,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void rejectsKeyBelowFileWith104() {
+    void rejectsKeyBelowFileWithError104() {
         StoreError blocking = error(NOT_A_DIRECTORY, "/a", 2);
 
         assertThat(keys.rejects(store -> swap(store, "/a/b", hasIndex(2)))).isEqualTo(blocking);
@@ -151,7 +151,7 @@ class V2StoreCompareTest {
     }
 
     @Test
-    void rejectsDirectoryWith102EvenIfIndexMatches() {
+    void rejectsDirectoryWithError102EvenIfIndexMatches() {
         keys.makeDirectory("/d");
         StoreError directory = error(NOT_A_FILE, "/d", 3);
 

@@ -43,7 +43,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void rejectsSetOnDirectoryWith102() {
+    void rejectsSetOnDirectoryWithError102() {
         keys.set("/a/b", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/a"), value("1"), NEVER, NOW)))
@@ -53,7 +53,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void rejectsCreateOfDirectoryOverAnythingWith105() {
+    void rejectsCreateOfDirectoryOverExistingNodeWithError105() {
         keys.set("/a/b", "1");
 
         assertThat(keys.rejects(store -> store.create(key("/a"), FOLDER, NEVER, NOW)))
@@ -94,7 +94,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void rejectsUpdateOfDirectoryWithValueWith102() {
+    void rejectsUpdateOfDirectoryWithValueWithError102() {
         keys.makeDirectory("/a");
 
         assertThat(keys.rejects(store -> store.update(key("/a"), value("1"), in(50), NOW)))
@@ -103,7 +103,7 @@ class V2StoreDirectoryTest {
     }
 
     @Test
-    void rejectsPlainDeleteOfDirectoryWith102EvenWhenItIsEmpty() {
+    void rejectsPlainDeleteOfDirectoryWithError102EvenWhenItIsEmpty() {
         keys.makeDirectory("/a");
 
         assertThat(keys.rejects(store -> store.delete(key("/a"), Deletion.FILE, NOW)))

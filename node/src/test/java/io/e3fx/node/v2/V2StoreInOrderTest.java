@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** POST: keys that are named by the index of their creation. */
+/** Tests in-order keys, which POST creates and names after the index at which they are created. */
 class V2StoreInOrderTest {
     private final V2StoreRun keys = new V2StoreRun();
 
@@ -56,7 +56,7 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void rejectsFileAsDirectoryWith104() {
+    void rejectsFileAsDirectoryWithError104() {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.createInOrder(key("/f"), value("1"), NEVER, NOW)))
@@ -66,7 +66,7 @@ class V2StoreInOrderTest {
     }
 
     @Test
-    void rejectsNameCollisionWith105UntilIndexAdvances() {
+    void rejectsNameCollisionWithError105UntilIndexAdvances() {
         keys.set("/q/00000000000000000002", "mine");
         StoreError taken = error(KEY_ALREADY_EXISTS, "/q/00000000000000000002", 1);
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random commands go to the store and to {@link NaiveKeyspace}, and both must agree on everything after each. The seeds are
- * fixed; {@code -De3fx.seed=} tries another one.
+ * Applies random commands to both the store and {@link NaiveKeyspace}, and checks after each command that they agree.
+ * The seeds are fixed; {@code -De3fx.seed=} selects another seed.
  */
 class V2StoreModelTest {
     private static final int STEPS = 2000;
@@ -144,7 +144,7 @@ class V2StoreModelTest {
         };
     }
 
-    /** Rarely recursive, or the tree would never grow. */
+    /** Rarely picks a recursive delete, so that the tree can grow. */
     private Deletion randomDeletion() {
         return switch (random.nextInt(12)) {
             case 0 -> Deletion.RECURSIVE;

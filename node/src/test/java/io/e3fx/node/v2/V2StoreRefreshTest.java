@@ -41,14 +41,14 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void rejectsSetOfMissingKeyWith100AndMakesNoParents() {
+    void rejectsSetOfMissingKeyWithError100AndMakesNoParents() {
         assertThat(keys.rejects(store -> store.set(key("/a/b"), same(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
         assertThat(keys.keys()).isEmpty();
     }
 
     @Test
-    void rejectsSetBelowFileWith104() {
+    void rejectsSetBelowFileWithError104() {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/f/a"), same(), in(60), NOW)))
@@ -56,7 +56,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void rejectsSetOfDirectoryWith102() {
+    void rejectsSetOfDirectoryWithError102() {
         keys.makeDirectory("/d");
 
         assertThat(keys.rejects(store -> store.set(key("/d"), same(), in(60), NOW)))
@@ -65,7 +65,7 @@ class V2StoreRefreshTest {
 
     /** Matches etcd 3.4 when {@code dir=true} is also set. */
     @Test
-    void setToDirectoryRequiresAndReplacesExistingFile() {
+    void refreshAsDirectoryRequiresExistingFileAndReplacesIt() {
         assertThat(keys.rejects(store -> store.set(key("/a"), folderInPlace(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
         keys.set("/a", "1");
@@ -98,7 +98,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void rejectsUpdateOfMissingKeyWith100() {
+    void rejectsUpdateOfMissingKeyWithError100() {
         assertThat(keys.rejects(store -> store.update(key("/a"), same(), in(60), NOW)))
                 .isEqualTo(error(KEY_NOT_FOUND, "/a", 0));
     }

@@ -39,7 +39,7 @@ class V2StoreRootTest {
     }
 
     @Test
-    void rejectsEveryPutOnTheRootWith107() {
+    void rejectsEveryPutOnTheRootWithError107() {
         Content folder = new Content.Folder();
 
         assertThat(keys.rejects(store -> store.set(ROOT, value("1"), NEVER, NOW)))
@@ -60,12 +60,12 @@ class V2StoreRootTest {
 
     @ParameterizedTest
     @EnumSource
-    void rejectsDeleteOfTheRootWith107(Deletion deletion) {
+    void rejectsDeleteOfTheRootWithError107(Deletion deletion) {
         assertThat(keys.rejects(store -> store.delete(ROOT, deletion, NOW))).isEqualTo(READ_ONLY);
     }
 
     @Test
-    void rejectsCompareAndDeleteOfTheRootWith102WithoutCause() {
+    void rejectsCompareAndDeleteOfTheRootWithError102WithoutCause() {
         assertThat(keys.rejects(store -> store.compareAndDelete(ROOT, ANY_VALUE, NOW)))
                 .isEqualTo(error(NOT_A_FILE, "", 1));
     }

@@ -78,7 +78,7 @@ final class V2StoreRun {
         return applies(store -> store.delete(key(key), Deletion.RECURSIVE, NOW));
     }
 
-    /** The node as a read shows it. */
+    /** Returns the node as it appears in a read response. */
     NodeImage image(String key) {
         return contents(store, NOW).get(key(key));
     }
@@ -91,7 +91,7 @@ final class V2StoreRun {
                 .toList();
     }
 
-    /** All nodes but the root, as reads show them. */
+    /** Returns all nodes except the root, as they appear in read responses. */
     static Map<KeyPath, NodeImage> contents(V2Store store, Instant now) {
         Map<KeyPath, NodeImage> contents = new HashMap<>();
         Deque<KeyPath> open = new ArrayDeque<>();

@@ -83,7 +83,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void rejectsSetBelowFileWith104AndTheFileAsCause() {
+    void rejectsSetBelowFileWithError104AndTheFileAsCause() {
         keys.set("/a/f", "1");
 
         assertThat(keys.rejects(store -> store.set(key("/a/f/b/c"), value("2"), NEVER, NOW)))
@@ -99,7 +99,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void rejectsCreateOverFileWith105() {
+    void rejectsCreateOverFileWithError105() {
         keys.set("/a", "1");
 
         assertThat(keys.rejects(store -> store.create(key("/a"), value("2"), NEVER, NOW)))
@@ -107,7 +107,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void rejectsCreateOverDirectoryWith105() {
+    void rejectsCreateOverDirectoryWithError105() {
         keys.makeDirectory("/a");
 
         assertThat(keys.rejects(store -> store.create(key("/a"), value("2"), NEVER, NOW)))
@@ -115,7 +115,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void rejectsCreateBelowFileWith104() {
+    void rejectsCreateBelowFileWithError104() {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.create(key("/f/a"), value("2"), NEVER, NOW)))
@@ -142,7 +142,7 @@ class V2StoreWriteTest {
     }
 
     @Test
-    void rejectsUpdateBelowFileWith104() {
+    void rejectsUpdateBelowFileWithError104() {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.update(key("/f/a"), value("2"), NEVER, NOW)))
@@ -162,7 +162,7 @@ class V2StoreWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void rejectsDeleteOfMissingKeyWith100(Deletion deletion) {
+    void rejectsDeleteOfMissingKeyWithError100(Deletion deletion) {
         keys.makeDirectory("/a");
 
         assertThat(keys.rejects(store -> store.delete(key("/a/b/c"), deletion, NOW)))
@@ -171,7 +171,7 @@ class V2StoreWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void rejectsDeleteBelowFileWith104(Deletion deletion) {
+    void rejectsDeleteBelowFileWithError104(Deletion deletion) {
         keys.set("/f", "1");
 
         assertThat(keys.rejects(store -> store.delete(key("/f/a"), deletion, NOW)))

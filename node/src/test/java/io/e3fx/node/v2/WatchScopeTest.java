@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which changes wake a watcher while it waits. */
+/** Tests which changes wake a waiting watcher. */
 class WatchScopeTest {
     @ParameterizedTest
     @CsvSource({

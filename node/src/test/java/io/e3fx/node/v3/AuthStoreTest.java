@@ -24,7 +24,7 @@ import io.e3fx.node.v3.V3AuthChange.RevokeRole;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests v3 users, roles and enabling auth, following the cases in 90-auth.json. */
+/** Tests v3 users, roles and enabling auth, following the recorded cases in 90-auth.json. */
 class AuthStoreTest {
     private final V3AuthRun run = new V3AuthRun();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CoveredRangeTest {
     private static final List<String> LETTERS = List.of("", "\0", "a", "b", "\u007f");
 
-    /** Where ranges begin and end. */
+    /** The keys at which the tested ranges begin and end. */
     private static final List<ByteString> BOUNDS = LETTERS.stream()
             .flatMap(one -> LETTERS.stream().map(other -> one + other))
             .distinct()

@@ -57,7 +57,7 @@ class RequestCheckTest {
         assertRejected(txn(compares, List.of(more), List.of()), V3Rejection.TOO_MANY_OPERATIONS);
     }
 
-    /** Cases txn-duplicate-put, txn-put-in-deleted-range and txn-nested-duplicate. */
+    /** Covers the recorded cases txn-duplicate-put, txn-put-in-deleted-range and txn-nested-duplicate. */
     @Test
     void rejectsDuplicatePutOrPutAndDeleteOfSameKey() {
         assertThat(List.of(

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests compaction, following the cases in 05-compaction.json. */
+/** Tests compaction, following the recorded cases in 05-compaction.json. */
 class V3StoreCompactionTest {
     private final V3StoreRun run = new V3StoreRun();
 
@@ -68,7 +68,7 @@ class V3StoreCompactionTest {
         assertThat(run.store().events(4, KeyRange.ALL).getFirst().prevKv()).contains(kv("a", "2", 2, 3, 2));
     }
 
-    /** Case compact-txn-write-range. */
+    /** Covers the recorded case compact-txn-write-range. */
     @Test
     void transactionThatReadsACompactedRevisionWritesNothing() {
         run.done(new V3Request.Compact(3));

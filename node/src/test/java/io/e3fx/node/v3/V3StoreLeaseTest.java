@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests leases, mainly following the cases in 06-lease.json. */
+/** Tests leases, mainly following the recorded cases in 06-lease.json. */
 class V3StoreLeaseTest {
     private final V3StoreRun run = new V3StoreRun();
 

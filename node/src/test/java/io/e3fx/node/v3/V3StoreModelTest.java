@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random requests go to the store and to {@link NaiveStore}, and both must agree on everything after each. The seeds are
- * fixed; {@code -De3fx.seed=} tries another one.
+ * Applies random requests to both the store and {@link NaiveStore}, and checks after each request that they agree. The
+ * seeds are fixed; {@code -De3fx.seed=} selects another seed.
  */
 class V3StoreModelTest {
     private static final int STEPS = 1500;

@@ -11,7 +11,7 @@ import io.e3fx.node.v3.Alarm.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests size accounting and behaviour under alarms (case alarm-set). */
+/** Tests size accounting and behaviour under alarms (recorded case alarm-set). */
 class V3StoreQuotaTest {
     private static final long VERSION = 128;
     private static final long LEASE = 120;
@@ -75,7 +75,7 @@ class V3StoreQuotaTest {
     }
 
     @Test
-    void alarmStaysUntilAllOfItsKindAreDisarmed() {
+    void storeStaysBlockedUntilAllAlarmsOfAKindAreDisarmed() {
         Alarm other = new Alarm(6, Kind.NOSPACE);
         assertThat(run.done(new V3Request.Arm(FULL)).alarms()).containsExactly(FULL);
         assertThat(run.done(new V3Request.Arm(other)).alarms()).containsExactly(other);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests range reads, following the cases in 01-range.json. */
+/** Tests range reads, following the recorded cases in 01-range.json. */
 class V3StoreRangeTest {
     private static final KeyValue A = kv("a", "5", 2, 7, 2);
     private static final KeyValue B = kv("b", "9", 3, 6, 3);
@@ -75,7 +75,7 @@ class V3StoreRangeTest {
         assertThat(keys(sorted(Target.KEY, Order.DESCEND, 2))).isEqualTo("cb");
     }
 
-    /** Cases range-sort-target-alone and range-sort-target-alone-limit. */
+    /** Covers the recorded cases range-sort-target-alone and range-sort-target-alone-limit. */
     @Test
     void sortsOnlyLimitPlusOneKeysWithoutSortOrder() {
         assertThat(keys(sorted(Target.VALUE, Order.NONE, 0))).isEqualTo("cab");

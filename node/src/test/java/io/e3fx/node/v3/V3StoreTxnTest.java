@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests transactions, following the cases in 04-txn.json. */
+/** Tests transactions, following the recorded cases in 04-txn.json. */
 class V3StoreTxnTest {
     private static final Compare NEVER = equal("none", new Compare.Version(1));
 
@@ -52,7 +52,7 @@ class V3StoreTxnTest {
                         new V3Event(kv("b", "1", 3, 3, 1), Optional.empty()));
     }
 
-    /** Case txn-put-then-range. */
+    /** Covers the recorded case txn-put-then-range. */
     @Test
     void readsSeeEarlierWritesAndTheirRevision() {
         run.done(put("a", "0"));
@@ -100,7 +100,7 @@ class V3StoreTxnTest {
                 .isEqualTo(V3Rejection.FUTURE_REVISION);
     }
 
-    /** Case txn-range-own-revision. */
+    /** Covers the recorded case txn-range-own-revision. */
     @Test
     void cannotReadOwnPendingRevision() {
         assertThat(run.rejected(txn(put("a", "1"), range(key("a"), 2, 0, Sort.NONE))))
@@ -182,7 +182,7 @@ class V3StoreTxnTest {
                 .isTrue();
     }
 
-    /** Case txn-compare-unknown. */
+    /** Covers the recorded case txn-compare-unknown. */
     @Test
     void unknownCompareTargetIsEqualAndUnknownOperatorSucceeds() {
         run.done(put("a", "1"));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests puts and deletes, following the cases in 02-put.json and 03-delete.json. */
+/** Tests puts and deletes, following the recorded cases in 02-put.json and 03-delete.json. */
 class V3StoreWriteTest {
     private final V3StoreRun run = new V3StoreRun();
 

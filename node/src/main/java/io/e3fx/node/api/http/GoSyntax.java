@@ -3,8 +3,8 @@ package io.e3fx.node.api.http;
 import java.util.Optional;
 
 /**
- * Validates JSON syntax and reports errors with the messages of etcd's decoder (case members-post-bad-json). Confined
- * to one thread.
+ * Validates JSON syntax and reports errors with the messages of etcd's decoder (recorded case members-post-bad-json).
+ * Confined to one thread.
  */
 public final class GoSyntax {
     /** Go's nesting limit. */

@@ -13,10 +13,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes a large response piece by piece, as fast as the client reads. Each piece is a task of its own, so that a fast
- * reader does not keep a thread from other requests.
+ * reader does not monopolize a thread.
  *
- * <p>The unsent rest keeps an old version of the store reachable, and clients can hold any number of such versions by not
- * reading. It is therefore softly referenced: when the heap runs short, the response fails instead of the member.
+ * <p>The unsent remainder keeps an old version of the store reachable, and clients can hold any number of such versions
+ * by not reading. The remainder is therefore softly referenced: when the heap runs short, the response fails instead of
+ * the member.
  */
 public final class LongAnswer implements Callback {
     private static final Logger LOG = LoggerFactory.getLogger(LongAnswer.class);

@@ -22,7 +22,7 @@ public record RequestParameters(List<Parameter> parameters) {
      * @param name one character per byte
      * @param value empty if there was no {@code =}
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record Parameter(String name, byte[] value) {}
 
     /** The form cannot be parsed. The message matches etcd's. */

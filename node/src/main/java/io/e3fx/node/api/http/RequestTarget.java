@@ -86,7 +86,7 @@ public record RequestTarget(String authority, String path, String query, boolean
     }
 
     /**
-     * Normalizes empty, {@code .} and {@code ..} segments, keeping a trailing slash (cases path-double-slash,
+     * Normalizes empty, {@code .} and {@code ..} segments, keeping a trailing slash (recorded cases path-double-slash,
      * path-dots).
      */
     public String cleanPath() {

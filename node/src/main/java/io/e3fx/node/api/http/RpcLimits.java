@@ -27,11 +27,12 @@ public record RpcLimits(
             new CallStatus(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     /**
-     * Pings in both directions. The server sends none unless interval and timeout are positive.
+     * Settings for keepalive pings in both directions. The server sends pings only if the interval and the timeout are
+     * positive.
      *
-     * @param interval the silence after which a client is pinged
-     * @param timeout how long its response may take before the connection is closed
-     * @param minTime the shortest time between the pings of a client; zero for no limit
+     * @param interval the idle time after which a client is pinged
+     * @param timeout how long to wait for the ping response before closing the connection
+     * @param minTime the minimum time between a client's pings; zero for no limit
      */
     public record Keepalive(Duration interval, Duration timeout, Duration minTime) {
         public static final Keepalive NONE = new Keepalive(Duration.ZERO, Duration.ZERO, Duration.ZERO);

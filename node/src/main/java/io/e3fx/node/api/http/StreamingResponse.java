@@ -71,7 +71,7 @@ public final class StreamingResponse {
                 return Action.SCHEDULED;
             }
             if (!detectsDisconnect) {
-                detectsDisconnect = true; // after the headers, or a half-closed client gets an error
+                detectsDisconnect = true; // Only after the headers are sent, or a half-closed client gets an error.
                 detectDisconnect();
             }
             Optional<ServerExchange.Piece> next = pieces.next();

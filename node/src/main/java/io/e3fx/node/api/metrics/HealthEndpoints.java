@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Reports a member's health as etcd 3.5 does (case health). {@code exclude=NAME} ignores an alarm or a check of {@code
- * /livez} and {@code /readyz}; {@code verbose} lists the checks. Thread-safe.
+ * Reports a member's health as etcd 3.5 does (recorded case health). {@code exclude=NAME} ignores an alarm or a check
+ * of {@code /livez} and {@code /readyz}; {@code verbose} lists the checks. Thread-safe.
  */
 final class HealthEndpoints {
     /** The paths that run one check each. */

@@ -25,7 +25,7 @@ public final class MetricsApi implements Api {
         debugVars = new DebugVars(member);
     }
 
-    /** The part that {@code --listen-metrics-urls} serves: metrics and health checks. */
+    /** Returns the subset of this API that {@code --listen-metrics-urls} serves: metrics and health checks. */
     public Api forMetricsListeners() {
         return new Api() {
             @Override

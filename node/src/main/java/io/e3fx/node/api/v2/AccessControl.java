@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes requests while auth is enabled (case auth-flow). As in etcd, the receiving member decides from its own
- * applied state. A revoked permission therefore works until that member has applied the revocation, a write is not
- * checked again at apply time, and a running watch is unaffected by permission changes. Thread-safe and non-blocking.
+ * Authorizes requests while auth is enabled (recorded case auth-flow). As in etcd, the receiving member decides from
+ * its own applied state. A revoked permission therefore works until that member has applied the revocation, a write is
+ * not checked again at apply time, and a running watch is unaffected by permission changes. Thread-safe and
+ * non-blocking.
  */
 final class AccessControl {
     private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
@@ -133,7 +134,7 @@ final class AccessControl {
     }
 
     /** The user that a caller claims to be, not yet verified. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Claim(Auth auth, V2User user, byte[] password) {}
 
     private void check(ServerExchange exchange, Requirement requirement, Claim claim, Runnable granted) {

@@ -36,7 +36,7 @@ final class AuthChanges {
     private static void respond(ServerExchange exchange, V2AuthChange change, AuthOutcome outcome) {
         switch (outcome) {
             case AuthOutcome.UserCreated(V2User user) -> {
-                // etcd reports only a user without roles as created (case auth-users).
+                // etcd responds with 201 Created only if the new user has no roles (recorded case auth-users).
                 boolean hasRoles = change instanceof V2AuthChange.PutUser put
                         && !put.roles().isEmpty();
                 respond(exchange, hasRoles ? 200 : 201, AuthJson.user(user));

@@ -10,8 +10,8 @@ import io.e3fx.node.api.http.Utf8;
 import io.e3fx.node.v2.V2AuthChange;
 
 /**
- * {@code /v2/auth}: manages users and roles, and enables or disables auth (cases auth-enable-errors, auth-off).
- * Thread-safe and non-blocking.
+ * {@code /v2/auth}: manages users and roles, and enables or disables auth (recorded cases auth-enable-errors,
+ * auth-off). Thread-safe and non-blocking.
  */
 final class AuthEndpoint {
     static final String INVALID_JSON = "Invalid JSON in request body.";

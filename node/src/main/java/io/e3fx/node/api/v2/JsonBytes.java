@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A growable JSON byte buffer with etcd's escaping (case value-characters and related cases). {@code <}, {@code >},
- * {@code &}, U+2028 and U+2029 are escaped, control characters use lower-case hex, and each invalid UTF-8 byte becomes
- * an escaped U+FFFD. Confined to one thread at a time.
+ * A growable JSON byte buffer with etcd's escaping (recorded case value-characters and related cases). {@code <},
+ * {@code >}, {@code &}, U+2028 and U+2029 are escaped, control characters use lower-case hex, and each invalid UTF-8
+ * byte becomes an escaped U+FFFD. Confined to one thread at a time.
  */
 final class JsonBytes {
     private static final byte[] HEX = "0123456789abcdef".getBytes(ISO_8859_1);

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 
 /**
  * The parameters of a key request. All are validated regardless of the HTTP method, in etcd's order, and the first
- * error fails the request (case check-order). Immutable.
+ * error fails the request (recorded case check-order). Immutable.
  */
 final class KeyParameters {
     private final long prevIndex;

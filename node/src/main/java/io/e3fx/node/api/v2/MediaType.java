@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Parses a {@code Content-Type} as etcd does, and reports error 210 with etcd's messages (case form-content-type-bad).
+ * Parses a {@code Content-Type} as etcd does, and reports error 210 with etcd's messages (recorded case
+ * form-content-type-bad).
  */
 final class MediaType {
     static final String FORM = "application/x-www-form-urlencoded";

@@ -12,8 +12,8 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The {@code {"peerURLs":[...]}} body of a request to add or update a member. Error messages match etcd's (cases
- * members-post-bad, members-post-bad-json).
+ * The {@code {"peerURLs":[...]}} body of a request to add or update a member. Error messages match etcd's (recorded
+ * cases members-post-bad, members-post-bad-json).
  */
 final class PeerUrlsBody {
     private static final String NAME = "peerURLs";

@@ -62,13 +62,13 @@ final class StatsEndpoints {
                 .with(name + "Fail", writes.failed(action));
     }
 
-    /** The followers' latencies, on the leader only (case cluster-stats-leader). */
+    /** Serves the followers' latencies; available only on the leader (recorded case cluster-stats-leader). */
     void leader(ServerExchange exchange) {
         if (consensus.leadership().role() != Leadership.Role.LEADER) {
             exchange.respondMessage(403, "not current leader");
             return;
         }
-        // Go writes a map in the order of its keys.
+        // Sorted, because Go writes a map in key order.
         SequencedMap<String, Object> followers = new TreeMap<>();
         for (ClusterMember member : consensus.applied().state().membership().members()) {
             if (!member.id().equals(self.id())) {

@@ -7,7 +7,10 @@ import io.e3fx.node.v2.V2PasswordHash;
 import io.e3fx.node.v2.V2User;
 import java.util.Optional;
 
-/** {@code /v2/auth/users} (case auth-users). Passwords are hashed here, before anything is proposed. Thread-safe. */
+/**
+ * {@code /v2/auth/users} (recorded case auth-users). Passwords are hashed here, before anything is proposed.
+ * Thread-safe.
+ */
 final class UserCollection implements AuthCollection {
     private final EndpointContext context;
     private final AuthChanges changes;

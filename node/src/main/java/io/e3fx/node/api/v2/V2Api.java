@@ -8,7 +8,7 @@ import io.e3fx.node.machine.MembershipChanges;
 import io.e3fx.node.stats.HttpMetrics;
 import java.util.function.Predicate;
 
-/** Routes all paths under {@code /v2/} to their endpoints (case unknown-paths). Thread-safe. */
+/** Routes all paths under {@code /v2/} to their endpoints (recorded case unknown-paths). Thread-safe. */
 public final class V2Api implements Api {
     private static final String PREFIX = "/v2/";
 

@@ -51,7 +51,8 @@ final class VerifiedPasswords {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            mac.update(hash.text().getBytes(StandardCharsets.US_ASCII)); // fixed length, so no separator
+            // The hash has a fixed length, so no separator is needed.
+            mac.update(hash.text().getBytes(StandardCharsets.US_ASCII));
             return mac.doFinal(password);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HMAC-SHA-256 is not available", e);

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The v2 watchers of this member (cases watch-many, watch-past). The apply thread notifies the hub of each change; the
- * hub only adds it to bounded queues and wakes the affected watchers. Searching the history and registering a watcher
- * happen under one lock, so no event is missed in between. Thread-safe.
+ * The v2 watchers of this member (recorded cases watch-many, watch-past). The apply thread notifies the hub of each
+ * change; the hub only adds it to bounded queues and wakes the affected watchers. Searching the history and registering
+ * a watcher happen under one lock, so no event is missed in between. Thread-safe.
  */
 public final class WatchHub implements StateListener {
     private final WatchLimits limits;

@@ -36,7 +36,7 @@ final class WatchStarter {
                 V2Headers.addState(exchange, etcdIndex, applied);
                 exchange.respond(200, ContentType.JSON, KeyJson.event(event).toBuffer());
             }
-            // As in etcd, the stream receives no further events (case watch-stream-past).
+            // As in etcd, the stream receives no further events (recorded case watch-stream-past).
             case WatchRegistration.Found(var event, long etcdIndex) -> {
                 V2Headers.addState(exchange, etcdIndex, applied);
                 response.begin(ContentType.JSON, new WatchBody.OnlyEvent(event));

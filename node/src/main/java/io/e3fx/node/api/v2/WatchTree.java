@@ -103,7 +103,7 @@ final class WatchTree {
         }
         branch.watches.forEach(action);
         if (event.isRemoval()) {
-            // As in etcd, a streaming watch on the removed key receives the event twice (case watch-stream).
+            // As in etcd, a streaming watch on the removed key receives the event twice (recorded case watch-stream).
             branch.watches.forEach(action);
             forEachRemoved(branch, applied, action);
         }

@@ -47,8 +47,8 @@ final class Alarms {
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             list(call, responder, alarm -> kind.orElse(alarm.kind()) == alarm.kind());
         } else {
-            // Checked here, as in etcd, and not at apply time: existing log entries must replay as
-            // before.
+            // As in etcd, permission is checked here rather than at apply time, so that existing log entries replay
+            // with the same result.
             context.readAsClusterRoot(
                     call,
                     ServiceContext.Consistency.LINEARIZABLE,

@@ -118,7 +118,7 @@ final class ElectionService {
         });
     }
 
-    /** Resigning without being the leader is not an error (case election-resign-nothing). */
+    /** Resigning without being the leader is not an error (recorded case election-resign-nothing). */
     private void resign(Call call, ResignRequest message, Responder<ResignResponse> responder) {
         if (!message.hasLeader()) {
             responder.reject(NO_LEADER_GIVEN);

@@ -33,7 +33,9 @@ final class EventReader {
      */
     static final int MAX_EVENTS = 4096;
 
-    /** Larger events are not pre-encoded: they consist mostly of values, which encoding merely copies. */
+    /**
+     * Events above this size are not pre-encoded, because they consist mostly of values, which encoding merely copies.
+     */
     private static final int MAX_ENCODED_BYTES = 4096;
 
     private volatile @Nullable Read last;

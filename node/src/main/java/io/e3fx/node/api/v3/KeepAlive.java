@@ -16,11 +16,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A client's stream of renewals. Those that arrive together share one proof of leadership and one write; responses keep the
- * order of the requests.
+ * A client's stream of lease renewals. Renewals that arrive together share one leadership check and one write.
+ * Responses are sent in request order.
  */
 final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
-    /** Further requests wait in HTTP/2's flow control. */
+    /** Beyond this many pending renewals, HTTP/2 flow control holds back further requests. */
     static final int MAX_PENDING = 256;
 
     private final ServiceContext context;
@@ -52,7 +52,7 @@ final class KeepAlive implements BidiStream<LeaseKeepAliveRequest, LeaseKeepAliv
     }
 
     private void renew(LeaseKeepAliveRequest request, Renewal renewal) {
-        // The state from before the renewal, as in etcd.
+        // As in etcd, the response header reflects the state before the renewal.
         Applied before = context.member().consensus().applied();
         ResponseHeader header = context.header(before, before.state().v3().revision());
         context.whenReady(

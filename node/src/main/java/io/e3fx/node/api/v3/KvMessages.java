@@ -156,7 +156,7 @@ final class KvMessages {
         return io.e3fx.node.v3.ByteString.owning(message.toByteArray());
     }
 
-    /** Shares the array: protobuf would copy a read-only buffer. */
+    /** Wraps the backing array directly, because protobuf would copy a read-only buffer. */
     static ByteString message(io.e3fx.node.v3.ByteString bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }

@@ -104,7 +104,7 @@ final class KvService {
 
     private void txn(Call call, TxnRequest message, Responder<Message> responder) {
         if (!KvMessages.isComplete(message)) {
-            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // case txn-empty-op
+            responder.reject(Statuses.of(V3Rejection.KEY_NOT_FOUND)); // recorded case txn-empty-op
             return;
         }
         V3Request.Txn request = KvMessages.txn(message);
@@ -113,7 +113,8 @@ final class KvService {
         if (!ops.stream().allMatch(RequestOp::hasRequestRange)) {
             propose(call, request, responder, KvMessages::txn);
         } else if (isWellFormed(request, responder)) {
-            // A transaction with only comparisons is linearizable, since no operation opted out.
+            // A transaction with only comparisons is linearizable, since it has no operation that requests a
+            // serializable read.
             boolean isSerializable = !ops.isEmpty()
                     && ops.stream().allMatch(op -> op.getRequestRange().getSerializable());
             readOnlyTxn(call, request, consistency(isSerializable), responder);
@@ -132,7 +133,10 @@ final class KvService {
         }));
     }
 
-    /** A scan may count, filter or sort a million keys, which must not delay other clients or the apply thread. */
+    /**
+     * Runs a scan on the thread pool. A scan may count, filter or sort a million keys, and must not delay other clients
+     * or the apply thread.
+     */
     private static Consumer<Applied> onPool(Call call, Responder<?> responder, Consumer<Applied> scan) {
         return applied -> ServiceContext.whenDone(
                 responder, CompletableFuture.runAsync(() -> scan.accept(applied), call.pool()), _ -> {});

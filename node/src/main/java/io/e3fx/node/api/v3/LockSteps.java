@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs the store operations of the Lock and Election services. Any error ends the call with status UNKNOWN, as in etcd,
- * where these services are clients of the others (case lock-unknown-lease).
+ * where these services are clients of the others (recorded case lock-unknown-lease).
  */
 record LockSteps(ServiceContext context) {
     /** The maximum number of operations in a lock or election transaction. */

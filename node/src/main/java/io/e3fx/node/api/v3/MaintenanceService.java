@@ -177,7 +177,7 @@ final class MaintenanceService {
 
     /**
      * Runs {@code reader} if the caller has the root role. Rejects other callers with the error text that etcd uses
-     * only for this service (case auth-root-only).
+     * only for this service (recorded case auth-root-only).
      */
     private void readAsRoot(Call call, Responder<?> responder, Consumer<Applied> reader) {
         ServiceContext.whenDone(
@@ -239,7 +239,7 @@ final class MaintenanceService {
         });
     }
 
-    /** No release of etcd can read the data directory of this server, so no version is a downgrade target. */
+    /** Rejects every downgrade, because no etcd release can read this server's data directory. */
     private static CallStatus rejection(DowngradeRequest request) {
         if (request.getAction() == DowngradeRequest.DowngradeAction.CANCEL) {
             return new CallStatus(StatusCode.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job");

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the leaders of an election and every value that they proclaim after first being reported. A leader that is
- * gone before the client is ready for the next response is skipped.
+ * Streams each leader of an election, followed by every value that this leader proclaims afterwards. A leader is
+ * skipped if it is gone before the client is ready for the next response.
  */
 final class ObserveStream implements ResponseStream<LeaderResponse> {
     private final LockWait.Waiting waiting;

@@ -28,10 +28,10 @@ final class RequiredLeader {
     private final Consensus consensus;
     private final Executor nextCheck;
 
-    /** Its monitor guards this set and the two fields below. */
+    /** The lock on this set guards the set and the two fields below. */
     private final Set<LeaderBoundStream<?, ?>> streams = new HashSet<>();
 
-    /** Whether a check is scheduled. The first check that finds no streams clears it. */
+    /** Whether a check is scheduled. The first check that finds no streams resets this flag. */
     private boolean isChecking;
 
     private int checksWithoutLeader;

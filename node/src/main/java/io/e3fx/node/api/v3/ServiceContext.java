@@ -48,7 +48,7 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
     private static final int MAX_PASSWORD_THREADS =
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
-    /** With a longer queue, requests would wait for seconds. */
+    /** The capacity of the password check queue. With a longer queue, requests would wait for seconds. */
     private static final int MAX_WAITING_PASSWORDS = 64;
 
     ServiceContext(ServedMember member, Readiness store, Callers callers) {
@@ -176,7 +176,10 @@ record ServiceContext(ServedMember member, Readiness store, Callers callers, Bcr
                 applied -> checkV2Root(call, applied.state(), responder, () -> reader.accept(applied)));
     }
 
-    /** Runs {@code granted}, unless only v2 has auth enabled and the caller is not one of its root users. */
+    /**
+     * Runs {@code granted} if the caller is allowed. If auth is enabled for v2 but not for v3, the caller must be a v2
+     * root user; otherwise there is no check.
+     */
     void checkV2Root(Call call, State state, Responder<?> responder, Runnable granted) {
         if (!EtcdApi.V3.isUnprotected(state)) {
             granted.run();

@@ -78,7 +78,10 @@ final class WatcherStream implements BidiStream<WatchRequest, Message> {
     /** The revision at the time of a pending progress request. */
     private OptionalLong progressRequestedAt = OptionalLong.empty();
 
-    /** The number of watchers to serve before checking again whether all have reached that revision. */
+    /**
+     * The number of watchers to serve before checking again whether all watchers have reached the revision of the
+     * progress request.
+     */
     private int watchersUntilCheck;
 
     private Optional<CompletableFuture<Void>> timer = Optional.empty();

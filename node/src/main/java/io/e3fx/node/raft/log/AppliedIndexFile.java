@@ -15,11 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code member/applied-index}: the last entry that this member applied from its log. Such an entry is committed and
- * synced, so no crash can remove it. The log cannot show this: an emptied file looks like one that was being created.
+ * The file {@code member/applied-index}: the last entry that this member applied from its log. Such an entry is
+ * committed and synced, so no crash can remove it. The index is used to detect lost entries. The log itself cannot
+ * reveal the loss, because an emptied segment looks like a segment that was still being created.
  *
- * <p>The file is overwritten in place and never synced. After a power failure it may be out of date or unreadable, which only
- * weakens the check. It holds the index, then the index XOR the data directory's ID as a checksum. Thread-safe.
+ * <p>The file is overwritten in place and never synced. After a power failure it may be out of date or unreadable,
+ * which only weakens the check. It holds the index, then the index XOR the data directory's ID as a checksum.
+ * Thread-safe.
  */
 public final class AppliedIndexFile implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(AppliedIndexFile.class);
@@ -30,17 +32,19 @@ public final class AppliedIndexFile implements Closeable {
     private OptionalLong raftIndex = OptionalLong.empty();
     private boolean isWritable = true;
 
-    /** Not a channel, which an interrupt would close. */
+    /** A RandomAccessFile, because an interrupt would close a FileChannel. */
     private @Nullable RandomAccessFile file;
 
-    /** Reads the file of a member, which need not exist. It is opened by the first {@link #advance}. */
+    /**
+     * Reads a member's applied-index file, if it exists. The first call to {@link #advance} opens the file for writing.
+     */
     public static AppliedIndexFile of(RaftSettings settings) throws IOException {
         return new AppliedIndexFile(
                 settings.storage().peers().resolveSibling("applied-index"),
                 settings.self().data().value());
     }
 
-    /** As {@link #of}. A file of another data directory counts as unreadable. */
+    /** Like {@link #of}. A file that belongs to another data directory is treated as unreadable. */
     public AppliedIndexFile(Path path, long dataId) throws IOException {
         this.path = path;
         this.dataId = dataId;
@@ -51,7 +55,10 @@ public final class AppliedIndexFile implements Closeable {
         }
     }
 
-    /** Empty without a file, as after an earlier release; {@link RaftLog#INVALID_LOG_INDEX} if it is reset or unreadable. */
+    /**
+     * Returns the recorded index. Returns empty if there is no file (earlier releases wrote none), and {@link
+     * RaftLog#INVALID_LOG_INDEX} if the file was reset or is unreadable.
+     */
     public synchronized OptionalLong raftIndex() {
         return raftIndex;
     }
@@ -69,7 +76,7 @@ public final class AppliedIndexFile implements Closeable {
         }
     }
 
-    /** Durably forgets the index, before a snapshot replaces the log. */
+    /** Clears the index and syncs the file. Called before a snapshot replaces the log. */
     public synchronized void reset() throws IOException {
         write(RaftLog.INVALID_LOG_INDEX);
         AtomicFile.sync(path);

@@ -27,8 +27,8 @@ final class ConfigurationEntries {
     }
 
     /**
-     * The request without the entries that the log has. The rest is empty, or begins with an entry that is new or replaces
-     * another one.
+     * Returns the request without the entries that are already in the log. The first remaining entry, if any, is new or
+     * replaces a conflicting entry.
      */
     static AppendEntriesRequestProto withoutKnown(AppendEntriesRequestProto request, RaftLog log) {
         int known = 0;
@@ -47,13 +47,13 @@ final class ConfigurationEntries {
                 .build();
     }
 
-    /** Whether any entry replaces another one, so that the log is truncated. */
+    /** Whether an entry in the request conflicts with an entry in the log, so that the log must be truncated. */
     static boolean truncates(AppendEntriesRequestProto request, RaftLog log) {
         AppendEntriesRequestProto rest = withoutKnown(request, log);
         return rest.getEntriesCount() > 0 && replaces(rest, log);
     }
 
-    /** Whether the first entry replaces another one. */
+    /** Whether the request's first entry replaces an entry in the log. */
     static boolean replaces(AppendEntriesRequestProto request, RaftLog log) {
         LogEntryProto first = request.getEntries(0);
         return log.getTermIndex(first.getIndex()) != null && !has(log, first);

@@ -26,7 +26,7 @@ import org.apache.ratis.util.SizeInBytes;
  * @param all oldest first
  */
 public record LogFiles(Path folder, List<LogFile> all) {
-    /** {@code folder/GROUP/current/FILE}. */
+    /** The depth of a segment file below the log folder: {@code folder/GROUP/current/FILE}. */
     private static final int DEPTH = 3;
 
     /**
@@ -54,7 +54,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         }
     }
 
-    /** The files below {@code folder}, which need not exist. */
+    /** Lists the segment files under {@code folder}. The folder need not exist. */
     public static LogFiles in(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return new LogFiles(folder, List.of());
@@ -68,7 +68,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
         }
     }
 
-    /** The size of the largest file, which no entry exceeds; 0 without files. */
+    /** Returns the size of the largest segment, as an upper bound on the entry size; 0 if there are no segments. */
     public int maxFileBytes() throws IOException {
         long maxBytes = 0;
         for (LogFile file : all) {
@@ -105,9 +105,9 @@ public record LogFiles(Path folder, List<LogFile> all) {
     /**
      * The index of the last entry that can be read without a gap after the snapshot. File names are not trusted.
      *
-     * @return lower than {@code snapshotIndex} if the log ends before it; {@link RaftLog#INVALID_LOG_INDEX} without
-     *     such files
-     * @throws IOException with a one-line message if one of these files is corrupt
+     * @return lower than {@code snapshotIndex} if the log ends before the snapshot; {@link RaftLog#INVALID_LOG_INDEX}
+     *     if there are no segments to read
+     * @throws IOException with a one-line message if a segment is corrupt
      */
     long lastReadableIndex(long snapshotIndex) throws IOException {
         long lastIndex = RaftLog.INVALID_LOG_INDEX;
@@ -139,7 +139,7 @@ public record LogFiles(Path folder, List<LogFile> all) {
             return false;
         }
         for (LogFile file : all) {
-            Files.delete(file.path()); // Oldest first, so that a crash leaves no gap.
+            Files.delete(file.path()); // Delete the oldest first, so that a crash leaves no gap.
         }
         AtomicFile.sync(all.getFirst().path().resolveSibling("."));
         return true;

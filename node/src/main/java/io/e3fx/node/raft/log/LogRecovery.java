@@ -15,7 +15,8 @@ public final class LogRecovery {
     private LogRecovery() {}
 
     /**
-     * Rejects a log that lacks entries which no crash can have removed. Changes no file, so it precedes {@link #run}.
+     * Rejects a log that has lost entries in a way that a crash cannot explain. Call this before {@link #run}, so that
+     * a rejected log is left unchanged.
      *
      * @param appliedIndex see {@link AppliedIndexFile#raftIndex}
      * @throws IOException with a one-line message
@@ -47,14 +48,15 @@ public final class LogRecovery {
         files.checkStart(storage.snapshots(), snapshotIndex);
         long lastIndex = files.lastReadableIndex(snapshotIndex);
         if (appliedIndex.isEmpty()) {
-            // Earlier releases did not record the index. A file that a crash left blank begins after the snapshot.
+            // Earlier releases did not record the applied index, so look for a blank open segment instead. A crash can
+            // explain a blank segment only if the segment begins after the snapshot.
             Optional<LogFiles.LogFile> open = files.open().filter(file -> file.firstIndex() <= snapshotIndex);
             return open.isPresent() && RaftLogTail.isBlank(open.get().path())
                     ? Optional.of(open.get().path() + " is empty")
                     : Optional.empty();
         }
         long applied = appliedIndex.getAsLong();
-        // A later snapshot may be a leader's, which replaces the whole log.
+        // A snapshot after the applied index may have come from a leader and replaced the whole log.
         if (applied <= lastIndex || applied < snapshotIndex) {
             return Optional.empty();
         }

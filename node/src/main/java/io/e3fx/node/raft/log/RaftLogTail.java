@@ -89,7 +89,7 @@ final class RaftLogTail {
         }
     }
 
-    /** How many complete entries are in a file of the log; empty when it is corrupt. */
+    /** Returns the number of complete entries in a segment, or empty if the segment is corrupt. */
     static OptionalLong entries(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
             Content content = new RaftLogTail(file).read();
@@ -142,7 +142,7 @@ final class RaftLogTail {
         long position = HEADER.length;
         Content content = Content.EMPTY;
         if (end > position && !read(0, HEADER.length).equals(ByteBuffer.wrap(HEADER))) {
-            // Ratis would take a zeroed header for an empty file, and delete it.
+            // Report corruption, because Ratis would treat a segment with a zeroed header as empty and delete it.
             return content.stoppedAt(0, false);
         }
         while (position < end) {

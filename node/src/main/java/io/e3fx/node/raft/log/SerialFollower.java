@@ -65,8 +65,9 @@ public final class SerialFollower extends ForwardingServer {
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
 
     /**
-     * The newest append that truncates the log. Until it is done Ratis' flush index still counts the replaced entries, so another
-     * request could commit the new ones before they are synced, which {@link AppliedIndexFile} must not see. Guarded by the lock.
+     * The latest append that truncates the log. Until this append completes, Ratis's flush index still includes the
+     * replaced entries. Another request could therefore commit the new entries before they are synced, and {@link
+     * AppliedIndexFile} must never record an unsynced entry. Guarded by the lock.
      */
     private CompletableFuture<AppendEntriesReplyProto> truncation = newest;
 
@@ -173,14 +174,15 @@ public final class SerialFollower extends ForwardingServer {
             return super.appendEntriesAsync(rest);
         }
         CompletableFuture<AppendEntriesReplyProto> first = super.appendEntriesAsync(ConfigurationEntries.firstOf(rest));
-        // Without a new entry Ratis would not wait for the truncation before it commits.
+        // If the second request adds no entry, leave it uncommitted too. Ratis would otherwise commit without waiting
+        // for the truncation.
         AppendEntriesRequestProto again = rest.getEntriesCount() == 1 ? ConfigurationEntries.firstOf(rest) : rest;
         return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
     }
 
     /**
-     * Converts the response to a request whose entries were all stripped as known into a response to the original
-     * request.
+     * Adjusts a response so that it acknowledges the original request. Used when all entries were removed from the
+     * request because the log already had them.
      */
     private static AppendEntriesReplyProto acknowledging(AppendEntriesReplyProto reply, long last) {
         AppendEntriesReplyProto.Builder response = reply.toBuilder().setIsHearbeat(false);
@@ -194,8 +196,8 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Caps the commit index at the request's last entry if the request has no previous-entry field, because it then
-     * verifies nothing about the rest of the follower's log.
+     * Caps the commit index at the request's last entry if the request has no previous-entry field, because such a
+     * request verifies nothing about the rest of the follower's log.
      */
     private static AppendEntriesRequestProto withCommitOfSent(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
@@ -258,7 +260,7 @@ public final class SerialFollower extends ForwardingServer {
                     .setLeaderTerm(request.getLeaderTerm())
                     .setPreviousLog(end.toProto())
                     .setLeaderCommit(end.getIndex())
-                    // Does not change whether the member may campaign.
+                    // With this flag, the heartbeat does not change whether the member may campaign.
                     .setInitializing(true)
                     .build();
             await(super.appendEntriesAsync(heartbeat), () -> true, "cannot apply the leader's commit index");
@@ -266,9 +268,9 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     /**
-     * Strips the leader's configuration from every chunk except the last chunk of a needed snapshot. Ratis adopts it
-     * immediately, even from a stale leader, but the follower must keep its own configuration until the snapshot is
-     * complete.
+     * Strips the leader's configuration from every chunk except the last chunk of a needed snapshot. Ratis adopts the
+     * configuration immediately, even from a stale leader, but the follower must keep its own configuration until the
+     * snapshot is complete.
      */
     private InstallSnapshotRequestProto withConfigurationAtEnd(InstallSnapshotRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());

@@ -42,8 +42,8 @@ public final class SnapshotFiles implements StateMachineStorage {
     private final int retained;
 
     /**
-     * Caches the newest snapshot, which Ratis's log appenders query on every iteration; empty if there is none. Null,
-     * meaning that the directory must be listed, before the first read and while a leader's snapshot is being
+     * Caches the newest snapshot, which Ratis's log appenders query on every iteration; empty if there is none. Null
+     * means that the directory must be listed. It is null before the first read and while a leader's snapshot is being
      * installed.
      */
     private final AtomicReference<@Nullable Optional<SingleFileSnapshotInfo>> known = new AtomicReference<>();
@@ -194,17 +194,18 @@ public final class SnapshotFiles implements StateMachineStorage {
 
     @Override
     public void init(RaftStorage storage) {
-        // The folders were made by the constructor.
+        // Nothing to do: the constructor has created the directories.
     }
 
     @Override
     public void format() {
-        // A new log begins with an empty snapshot folder; an old log is never thrown away here.
+        // Nothing to do: a new log starts with an empty snapshot directory, and an existing log is never discarded
+        // here.
     }
 
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
-        // The writer of a new snapshot does this, off the apply thread.
+        // Nothing to do: write() deletes old snapshots, so that the apply thread does not have to.
     }
 
     private static List<Found> found(Path folder) throws IOException {

@@ -30,7 +30,7 @@ final class TermFile {
                 division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
     }
 
-    /** Ratis creates the file before the first entry of the log. */
+    /** Whether the file exists. Ratis creates it before writing the first log entry. */
     boolean exists() {
         return Files.exists(file);
     }

@@ -7,8 +7,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Prevents an initial member from voting until enough other initial members have persisted its data directory ID. If it
- * later loses the directory, and with it its votes, they detect the new ID and stop it from voting twice. Thread-safe.
+ * Prevents an initial member from voting until enough other initial members have persisted its data directory ID. If
+ * the member later loses the directory, which records its votes, the peers detect the new ID and prevent the member
+ * from voting twice. Thread-safe.
  */
 final class BootstrapVoteGate {
     private final MemberId self;

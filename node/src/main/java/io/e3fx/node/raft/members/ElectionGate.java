@@ -20,7 +20,7 @@ final class ElectionGate {
     interface Ratis {
         VoterConfiguration configuration();
 
-        /** Whether the configuration comes from the log, and is not the one that this member assumes at its first start. */
+        /** Whether the configuration was read from the log, rather than assumed on this member's first start. */
         boolean isConfigurationFromLog();
 
         /** Pauses or resumes elections on this member. Fails unless Ratis is running. */
@@ -78,8 +78,8 @@ final class ElectionGate {
     }
 
     /**
-     * An uncommitted configuration counts: after a restart none is known to be committed, and this member may be the only one
-     * whose log is long enough to win.
+     * Decides whether this member may campaign, using even an uncommitted configuration. After a restart, no
+     * configuration is known to be committed, and this member may be the only one whose log is long enough to win.
      */
     private Position wanted() {
         boolean isFromLog = ratis.isConfigurationFromLog();

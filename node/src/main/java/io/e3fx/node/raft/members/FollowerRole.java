@@ -6,9 +6,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Lets a member that starts without a vote of its own grant votes, as Raft requires (dissertation, section 4.1). Ratis starts
- * such a member as a listener or leaves it starting, and it then rejects all candidates until a leader has contacted it. If
- * it is being added, promoted or removed, there may be no leader without its vote. Ratis has no API for this.
+ * Lets a member grant votes even if it starts as a non-voter, as Raft requires (dissertation, section 4.1). Ratis
+ * starts such a member as a listener or leaves it in the starting state, where it rejects all candidates until a leader
+ * contacts it. But while the member is being added, promoted or removed, its vote may be needed to elect a leader.
+ * Ratis has no API to change the role.
  */
 final class FollowerRole {
     private static final String REASON = "may have to vote";
@@ -16,9 +17,10 @@ final class FollowerRole {
     private FollowerRole() {}
 
     /**
-     * Makes a started server a running follower that does not campaign, unless Ratis has started it as a voter.
+     * Turns a started server into a running follower that does not campaign. Does nothing if Ratis started the server
+     * as a voter.
      *
-     * @return whether it did; elections are paused then
+     * @return whether the role was changed, in which case elections are paused
      */
     static boolean assume(RaftServer.Division division) {
         // The lock under which Ratis changes roles.

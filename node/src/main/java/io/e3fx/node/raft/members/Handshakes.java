@@ -35,7 +35,7 @@ final class Handshakes {
     private final Map<MemberId, Contact> contacts = new ConcurrentHashMap<>();
     private final long startNanos;
 
-    /** The end of the period of more frequent handshakes, during which a caller awaits responses from all peers. */
+    /** Until this time, handshakes are sent more often, because a caller is waiting for responses from all peers. */
     private volatile long fastUntilNanos;
 
     /** Calls another member. */
@@ -139,8 +139,8 @@ final class Handshakes {
     }
 
     /**
-     * Returns the newest data format supported by this member and all given members; empty until each has reported its
-     * own.
+     * Returns the newest data format supported by this member and all given members; empty until every member has
+     * reported its newest format.
      */
     Optional<DataFormat> newestOf(Collection<MemberId> members) {
         int minimum = DataFormat.NEWEST.number();

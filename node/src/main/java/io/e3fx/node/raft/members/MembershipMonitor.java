@@ -145,8 +145,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * Starts the periodic checks; Ratis must be running. They run on a dedicated thread, which even the first check may
-     * shut down.
+     * Starts the periodic checks; Ratis must be running. The checks run on a dedicated thread. Any check, even the
+     * first, may shut that thread down.
      */
     public void start() {
         if (parts.control().assumeFollowerRole()) {
@@ -164,7 +164,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         parts.known().save();
     }
 
-    /** Fails requests for the term from now on, which shows a stopping leader that this member cannot succeed it. */
+    /** Makes all later term requests fail, so that a stopping leader does not select this member as its successor. */
     public void markStopping() {
         isStopping = true;
     }
@@ -334,7 +334,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
     /**
      * Records a call from a peer. A previously unreachable peer gets an immediate handshake, because members that start
-     * together wait for it.
+     * together wait for their handshakes.
      */
     private void onCallFrom(MemberId caller) {
         if (!handshakes.receivedFrom(caller) || !isStarted) {
@@ -421,7 +421,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     /**
-     * If true, no other member can be a leader or candidate. Queries Ratis only if the last tick saw a single voter.
+     * Whether this member is the only voter, in which case no other member can be a leader or candidate. Queries Ratis
+     * only if the last tick saw a single voter.
      */
     private boolean isOnlyVoter() {
         return parts.known().newest().voters().size() == 1

@@ -35,7 +35,7 @@ final class MembershipRequests implements MembershipChanges {
     private final LongSupplier nanoTime;
     private final Queue<Removal> removals = new ConcurrentLinkedQueue<>();
 
-    /** The other members, as far as this one knows. */
+    /** This member's view of its peers. */
     interface Connections {
         /** Whether a peer has responded to every handshake for at least {@code duration}. */
         boolean isConnectedFor(MemberId member, Duration duration);

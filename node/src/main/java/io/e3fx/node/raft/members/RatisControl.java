@@ -48,7 +48,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     @Override
     public VoterConfiguration configuration() {
         DivisionInfo info = division.get().getInfo();
-        // LeaderProof relies on this order: voters, role, term.
+        // LeaderProof relies on these being read in this order: voters, role, term.
         RaftConfiguration configuration = division.get().getRaftConf();
         long committed = division.get().getRaftLog().getLastCommittedIndex();
         return new VoterConfiguration(
@@ -76,7 +76,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         return Optional.ofNullable(division.get().getInfo().getLeaderId()).flatMap(RatisPeers::memberId);
     }
 
-    /** Whether this member leads and has applied all that was committed before its term. */
+    /** Whether this member is the leader and has applied all entries committed before its term. */
     public boolean leads() {
         DivisionInfo info = division.get().getInfo();
         return info.isLeader() && info.isLeaderReady();

@@ -7,10 +7,10 @@ import java.util.Set;
 /**
  * The voters, as Ratis knows them. Immutable.
  *
- * @param leads whether this member leads and has applied all that was committed before its term
+ * @param leads whether this member is the leader and has applied all entries committed before its term
  * @param raftTerm the current term
- * @param current the voters, with the change that is in the log
- * @param previous the voters before that change; empty without one
+ * @param current the voters after the latest change in the log
+ * @param previous the voters before that change; empty if no change is in progress
  * @param isCommitted whether this configuration is known to be committed
  */
 public record VoterConfiguration(

@@ -61,13 +61,16 @@ final class VoterReconciler {
         /** The members that receive the log without a vote. */
         Set<MemberId> listeners();
 
-        /** Brings a learner up to date and keeps sending it the log. Completes when that is committed, or fails. */
+        /**
+         * Brings a learner up to date and keeps sending it the log. Completes when the change is committed; the future
+         * may fail.
+         */
         CompletableFuture<Void> addListener(Set<MemberId> voters, ClusterMember learner);
 
-        /** Stops sending the log to a listener. Completes when that is committed, or fails. */
+        /** Stops sending the log to a listener. Completes when the change is committed; the future may fail. */
         CompletableFuture<Void> removeListener(Set<MemberId> voters, MemberId listener);
 
-        /** The members to which this one sends the log while it leads. */
+        /** Returns the members to which this member replicates the log while it is the leader. */
         Set<MemberId> followers();
 
         /** Steps down as the leader, which also aborts a stuck configuration change. */
@@ -120,7 +123,7 @@ final class VoterReconciler {
         } else {
             isStalled = false;
         }
-        // A step that has only just completed still counts.
+        // Report the member that is being added even if its step has just completed.
         Optional<MemberId> newcomer = step == null ? Optional.empty() : step.newcomer;
         VoterConfiguration now = ratis.configuration();
         votes = new Votes(

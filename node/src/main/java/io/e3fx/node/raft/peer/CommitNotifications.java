@@ -16,13 +16,13 @@ final class CommitNotifications {
         sent = Math.max(sent, committed);
     }
 
-    /** Makes this index due immediately, because a request on the follower is waiting for it. */
+    /** Requests that this commit index be sent immediately, because a request on the follower is waiting for it. */
     void makeDue(long committed) {
         due = Math.max(due, committed);
     }
 
     /**
-     * Samples the commit index; the previous sample becomes due.
+     * Samples the commit index; the previously sampled index must now be sent.
      *
      * @return whether the index has advanced, in which case it must be sampled again
      */

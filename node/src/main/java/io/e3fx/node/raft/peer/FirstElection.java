@@ -17,7 +17,7 @@ import org.apache.ratis.util.TimeDuration;
  * An existing leader is not disrupted, because its followers reject other candidates. Thread-safe.
  */
 public final class FirstElection {
-    /** Non-zero, to let Ratis finish starting. */
+    /** The shortened first election timeout. It is not zero, so that Ratis can finish starting. */
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(10);
 
     private final RaftProperties properties;

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates the log to one follower while this member is the leader. Updates are sent by the thread that causes them:
- * after it appends an entry, receives a response that frees an in-flight slot, or applies committed entries. Ratis's
- * appender thread sends heartbeats and snapshots. Thread-safe.
+ * Replicates the log to one follower while this member is the leader. A thread sends pending updates itself after it
+ * appends an entry, receives a response that frees an in-flight slot, or applies committed entries. Ratis's appender
+ * thread sends heartbeats and snapshots. Thread-safe.
  */
 final class LogSender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(LogSender.class);
@@ -48,7 +48,7 @@ final class LogSender extends LogAppenderBase {
     private final AtomicInteger pendingSignals = new AtomicInteger();
     private volatile @Nullable Thread thread;
 
-    // All guarded by this. No code that may take another lock is called under it.
+    // The following fields are guarded by this. While holding this lock, never call code that may take another lock.
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long lastCall;
 
@@ -362,7 +362,7 @@ final class LogSender extends LogAppenderBase {
                     return;
                 }
                 if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-                    break; // Ratis offers the snapshot to every new voter, also to a learner that has caught up.
+                    break; // Ratis offers the snapshot to every new voter, even one that caught up as a learner.
                 }
             }
             getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());

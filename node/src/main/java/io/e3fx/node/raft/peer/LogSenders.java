@@ -38,7 +38,7 @@ public final class LogSenders {
         this.measurements = measurements;
     }
 
-    /** A sender to a follower; Ratis starts and stops it. */
+    /** Creates a sender for a follower; Ratis starts and stops it. */
     LogSender open(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
         MemberId member = RatisPeers.memberId(follower.getId()).orElseThrow();
         LogSender sender = new LogSender(
@@ -60,7 +60,7 @@ public final class LogSenders {
         return Set.copyOf(byFollower.keySet());
     }
 
-    /** The progress of those followers that are in {@code configuration}. */
+    /** Returns the replication progress of the followers in {@code configuration}. */
     public List<RaftDetails.Follower> followers(RaftConfiguration configuration) {
         return byFollower.values().stream()
                 .map(LogAppender::getFollower)
@@ -80,8 +80,8 @@ public final class LogSenders {
     }
 
     /**
-     * Sends the commit index immediately to {@code waiting}, where a client is waiting for it, and soon to all other
-     * followers.
+     * Sends the commit index to all followers: immediately to {@code waiting}, which has a client waiting for the
+     * commit, and after a short delay to the others.
      */
     public void committed(MemberId waiting) {
         for (LogSender sender : byFollower.values()) {

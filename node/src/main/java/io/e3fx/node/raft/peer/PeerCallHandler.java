@@ -89,7 +89,10 @@ public final class PeerCallHandler implements PeerServer.Service {
         /** Transfers leadership; fails with {@link NotPossibleException} if the leader is unchanged. */
         CompletableFuture<Void> transferLeadership(MemberId member);
 
-        /** Fails with {@link NotCommittedException} if this member does not lead. */
+        /**
+         * Returns the lease service, whose calls fail with {@link NotCommittedException} unless this member is the
+         * leader.
+         */
         LeaseTimes leases();
     }
 
@@ -165,7 +168,7 @@ public final class PeerCallHandler implements PeerServer.Service {
         return ratis.appendEntriesAsync(request).thenApply(MessageLite::toByteArray);
     }
 
-    /** Reads the content without copying it; it must not change afterwards. */
+    /** Wraps the array without copying it. The caller must not modify the array afterwards. */
     private static CodedInputStream input(byte[] content) {
         CodedInputStream input = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
         input.enableAliasing(true);

@@ -87,8 +87,8 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /**
-     * Whether a member is known not to accept an entry of this size. A release that rejects the call supports no large entries;
-     * nothing is known of a member that cannot be reached.
+     * Asks whether a member would reject an entry of this size. A member that does not support this call runs an older
+     * release, which accepts no large entries. The result is false for an unreachable member, whose limit is unknown.
      */
     public CompletableFuture<Boolean> rejectsEntry(MemberId member, int entryBytes) {
         return call(member, PeerCalls.MAX_ENTRY_BYTES, new byte[0], attempt)
@@ -97,7 +97,10 @@ public final class PeerLinks implements AutoCloseable {
                         && error.reason() == PeerException.Reason.REJECTED);
     }
 
-    /** Asks a member for a hash of its keys; fails if it does not respond in time, or is of a release without this call. */
+    /**
+     * Asks a member for a hash of its keys. Fails if the member does not respond in time, or runs a release that lacks
+     * this call.
+     */
     public CompletableFuture<OptionalInt> hash(MemberId of, HashRequest request, Duration timeout) {
         byte[] content = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(clusterId.value())

@@ -88,7 +88,8 @@ final class RaftRpc implements RaftServerRpc {
     private RequestVoteReplyProto sendVote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply =
                 RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), PeerCalls.VOTE, request));
-        // A leader tells a candidate that is not among its voters to shut down, though it may be about to add it again.
+        // Ignore any shutdown request. A Ratis leader sends one to a candidate that is not a voter, even if the
+        // candidate is about to be added again.
         return reply.toBuilder().clearShouldShutdown().build();
     }
 

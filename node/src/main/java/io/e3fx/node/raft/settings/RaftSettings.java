@@ -91,7 +91,7 @@ public record RaftSettings(Self self, Cluster cluster, Port port, Storage storag
     public record Timing(Duration heartbeat, Duration election) {
         /** Returns the maximum election timeout. */
         public Duration longestElection() {
-            // Not multipliedBy: it loads BigDecimal, which takes a tenth of a member's start.
+            // Avoid Duration.multipliedBy: it loads BigDecimal, which takes a tenth of a member's startup time.
             return election.plus(election);
         }
 

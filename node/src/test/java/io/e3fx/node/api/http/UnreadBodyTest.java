@@ -52,7 +52,7 @@ final class UnreadBodyTest extends WireTest {
     }
 
     @Test
-    void respondsWithoutBodyToExpectContinue() throws IOException {
+    void doesNotWaitForBodyIfClientExpects100Continue() throws IOException {
         client.send("GET", "/version", "Content-Length: 10", "Expect: 100-continue");
 
         Response response = client.response();

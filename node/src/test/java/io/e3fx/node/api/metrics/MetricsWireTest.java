@@ -7,7 +7,7 @@ import io.e3fx.node.WireTest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** {@code /metrics} and {@code /debug/vars} (cases metrics, debug-vars). */
+/** {@code /metrics} and {@code /debug/vars} (recorded cases metrics, debug-vars). */
 final class MetricsWireTest extends WireTest {
     @Test
     void usesPrometheusTextFormat() throws IOException {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the version, health and member list endpoints (cases version, health, cluster-members). */
+/** Tests the version, health and member list endpoints (recorded cases version, health, cluster-members). */
 final class StatusWireTest extends WireTest {
     private static final String MEMBER =
             "{\"id\":\"8e9e05c52164694d\",\"name\":\"default\",\"peerURLs\":[\"http://localhost:2380\"],"

@@ -82,7 +82,7 @@ final class KeyParametersTest {
     }
 
     @Test
-    void prefersBodyOverQueryAndFirstDuplicate() throws MalformedRequestException {
+    void bodyOverridesQueryAndFirstDuplicateWins() throws MalformedRequestException {
         KeyParameters parameters = parse("PUT", "value=b1&value=b2", "value=q&ttl=5&ttl=x");
         assertThat(parameters.value()).isEqualTo(Bytes.of("b1"));
         assertThat(parameters.ttlSeconds()).isEqualTo(OptionalLong.of(5));

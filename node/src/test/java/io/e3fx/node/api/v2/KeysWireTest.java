@@ -165,7 +165,7 @@ final class KeysWireTest extends WireTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PATCH", "TRACE", "FOO", "get"})
-    void rejectsUnsupportedMethodsFirst(String method) throws IOException {
+    void rejectsUnsupportedMethodBeforeParsingParameters(String method) throws IOException {
         Response response = client.send(method, "/v2/keys/a?recursive=x").response();
 
         assertThat(response.status()).isEqualTo(405);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests membership changes over HTTP (cases members-paths, cluster-member-add-remove). */
+/** Tests membership changes over HTTP (recorded cases members-paths, cluster-member-add-remove). */
 final class MembersWireTest extends WireTest {
     private static final String SELF = "8e9e05c52164694d";
     private static final String JSON = "Content-Type: application/json";

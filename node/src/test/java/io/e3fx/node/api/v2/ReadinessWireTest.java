@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member that has started and has not caught up with its cluster. */
+/** Tests a member that has started but has not caught up with its cluster yet. */
 final class ReadinessWireTest {
     private InMemoryNode node;
     private RawClient client;

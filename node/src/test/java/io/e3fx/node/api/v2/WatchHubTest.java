@@ -128,7 +128,7 @@ final class WatchHubTest {
     }
 
     @Test
-    void notifiesStreamOfRemovedKeyTwice() {
+    void streamingWatcherReceivesRemovalOfItsKeyTwice() {
         set("/a", "1");
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
         V2Watcher above = waiting("/", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);

@@ -19,7 +19,7 @@ import io.e3fx.node.machine.NotCommittedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the Cluster service against the cases in 09-cluster.json. */
+/** Tests the Cluster service against the recorded cases in 09-cluster.json. */
 class ClusterServiceTest {
     private static final String SERVICE = "/etcdserverpb.Cluster/";
     private static final String ADD = SERVICE + "MemberAdd";

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests the Lease service over gRPC against the cases in 06-lease.json. */
+/** Tests the Lease service over gRPC against the recorded cases in 06-lease.json. */
 @Timeout(60)
 class LeaseWireTest {
     private static final String SERVICE = "etcdserverpb.Lease/Lease";

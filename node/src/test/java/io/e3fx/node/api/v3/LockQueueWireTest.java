@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests the Lock and Election services over gRPC against the cases in 10-lock-election.json. */
+/** Tests the Lock and Election services over gRPC against the recorded cases in 10-lock-election.json. */
 @Timeout(60)
 class LockQueueWireTest {
     private static final ByteString NAME = ByteString.copyFromUtf8("n");

@@ -29,7 +29,7 @@ import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.machine.NotPossibleException;
 import org.junit.jupiter.api.Test;
 
-/** Tests the Maintenance service against the cases in 05-compaction.json and 09-cluster.json. */
+/** Tests the Maintenance service against the recorded cases in 05-compaction.json and 09-cluster.json. */
 class MaintenanceServiceTest {
     private static final String SERVICE = "/etcdserverpb.Maintenance/";
     private static final String PUT = "/etcdserverpb.KV/Put";

@@ -83,7 +83,7 @@ class PermissionsWireTest {
     }
 
     /**
-     * Omits Health, which is public, and Watch, which reports a denial in a response message (case
+     * Omits Health, which is public, and Watch, which reports a denial in a response message (recorded case
      * auth-watch-no-token).
      */
     private static Stream<MethodDescriptor> methods() {

@@ -33,10 +33,11 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RpcPermissionsTest {
     /**
-     * Columns: the method; who may call it with v3 auth enabled; who may with only v2 auth enabled; the request.
+     * Columns: the method; who may call it with v3 auth enabled; who may call it with only v2 auth enabled; the
+     * request.
      *
-     * <p>Roles cover the keys that start with a. Lease 7 has the key ae/7, which leads the election ae. Status differs from etcd
-     * 3.5.30, which requires root (docs/etcd.md).
+     * <p>Roles cover the keys that start with "a". Lease 7 holds the key "ae/7", which is the leader of the election
+     * "ae". Status differs from etcd 3.5.30, which requires root (docs/etcd.md).
      */
     private static final String TABLE = """
             KV/Range                   | READ      | ANYONE | key: "a"
@@ -119,7 +120,7 @@ class RpcPermissionsTest {
         READ,
         WRITE,
         READWRITE,
-        /** The user or role that the request names. */
+        /** Root, or the user WRITE, whose user or role name is in the request. */
         WRITER,
         ROOT;
 
@@ -152,7 +153,7 @@ class RpcPermissionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void withV3Auth(Row row) {
+    void permitsOnlyExpectedCallersWithV3Auth(Row row) {
         Command<?> enable = command(new V3AuthChange.Enable());
 
         assertThat(CALLERS.stream().filter(caller -> isPermitted(row, caller, enable)))
@@ -161,7 +162,7 @@ class RpcPermissionsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void withOnlyV2Auth(Row row) {
+    void permitsOnlyExpectedCallersWithOnlyV2Auth(Row row) {
         Command<?> enable = new Command.ChangeAuth(new V2AuthChange.Enable(), Instant.EPOCH);
 
         assertThat(CALLERS.stream().filter(caller -> isPermitted(row, caller, enable)))

@@ -92,7 +92,7 @@ final class ServedMethods {
     }
 
     /** The first response to a request from a client whose certificate names {@code user}. */
-    @SuppressWarnings("unchecked") // The test names a method that takes such requests.
+    @SuppressWarnings("unchecked") // The test selects a method that accepts this request type.
     static <Q extends Message> ResponseStream.Next<?> first(Rpc<Q, ?> method, Message request, Optional<String> user) {
         FakeCall call = new FakeCall(user);
         BidiStream<Q, ?> conversation = method.opener().open(call);

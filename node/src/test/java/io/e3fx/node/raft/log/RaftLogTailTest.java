@@ -133,7 +133,7 @@ class RaftLogTailTest {
             cluster.start(id);
             cluster.set(id, "/long", "x".repeat(20_000));
             cluster.stop(id);
-            // A torn record was never applied.
+            // Restore the earlier applied index, because a torn record would never have been applied.
             Files.write(appliedIndex, beforeWrite);
             put(openFile(), 8192, new byte[4096], 4096);
 

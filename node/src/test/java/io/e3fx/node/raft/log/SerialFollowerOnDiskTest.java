@@ -50,7 +50,10 @@ class SerialFollowerOnDiskTest {
         }
     }
 
-    /** If a request starts at the beginning of the log, Ratis commits one entry too many: the follower's own. */
+    /**
+     * If a request starts at the beginning of the log, Ratis commits one entry too many. That entry is in the
+     * follower's log, but was not sent by this leader.
+     */
     @Test
     void commitsOnlyEntriesSentByLeader(@TempDir Path folder) throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
@@ -59,7 +62,7 @@ class SerialFollowerOnDiskTest {
             leader.send(0).get(30, SECONDS);
             leader.send(1).get(30, SECONDS);
 
-            // Another leader may have other entries there.
+            // This request must commit nothing, because its sender may have different entries at these indexes.
             leader.sendCommitted(5).get(30, SECONDS);
             assertThat(log.getLastCommittedIndex()).isEqualTo(RaftLog.INVALID_LOG_INDEX);
             leader.sendCommitted(5, 0).get(30, SECONDS);

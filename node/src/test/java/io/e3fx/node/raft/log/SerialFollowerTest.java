@@ -61,7 +61,7 @@ class SerialFollowerTest {
     private volatile boolean isCandidate = true;
     private boolean isHeld;
 
-    /** The entry that the log has at every index. */
+    /** The entry that the stub log returns for any index. */
     private @Nullable TermIndex existing;
 
     private final List<Long> leaderCommits = Collections.synchronizedList(new ArrayList<>());

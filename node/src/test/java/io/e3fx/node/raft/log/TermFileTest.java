@@ -46,7 +46,7 @@ class TermFileTest {
                     Files.delete(file);
                 }
             }
-            // As after a leader's snapshot has replaced the log.
+            // Clear the applied index, as happens when a leader's snapshot replaces the log.
             Files.write(folder.resolve(id.text()).resolve("applied-index"), new byte[0]);
             write("term=1", "votedFor=" + OTHER);
 
@@ -87,7 +87,7 @@ class TermFileTest {
         }
     }
 
-    /** The only member, stopped in its third term. */
+    /** Runs a single member until its third term, stops it, and returns its ID. */
     private static MemberId threeTerms(RaftCluster cluster) throws Exception {
         MemberId id = cluster.ids().getFirst();
         for (int term = 1; term <= 3; term++) {

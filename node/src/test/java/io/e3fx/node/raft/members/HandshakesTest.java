@@ -122,7 +122,7 @@ class HandshakesTest {
     }
 
     @Test
-    void callsBackAcceptingPeerAtNormalInterval() {
+    void callsBackAtNormalIntervalIfPeerHasAcceptedThisMember() {
         tick();
         respondToAll(Verdict.WELCOME);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -131,7 +131,7 @@ class HandshakesTest {
     }
 
     @Test
-    void callsBackNonAcceptingPeerOnNextTick() {
+    void callsBackOnNextTickIfPeerHasNotAcceptedThisMember() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         assertThat(handshakes.receivedFrom(THIRD)).isFalse();
@@ -185,7 +185,7 @@ class HandshakesTest {
     }
 
     @Test
-    void acceptanceIsPermanent() {
+    void staysAcceptedByPeerAfterLaterHandshakeFails() {
         tick();
         respondToAll(Verdict.OTHER_DATA);
         assertThat(handshakes.isAcceptedBy(OTHER)).isFalse();

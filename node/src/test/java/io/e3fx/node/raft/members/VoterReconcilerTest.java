@@ -227,7 +227,7 @@ class VoterReconcilerTest {
     }
 
     @Test
-    void reportsRemovedMemberWhileItsAddIsPending() {
+    void doesNotConfirmRemovalWhileMemberIsStillBeingAdded() {
         letDVote();
         cluster.apply(new Command.RemoveMember(D, NOW));
         tick();

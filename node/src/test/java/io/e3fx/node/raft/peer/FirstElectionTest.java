@@ -44,7 +44,7 @@ class FirstElectionTest {
     }
 
     @Test
-    void onlyTheFirstTimerIsShort() {
+    void onlyFirstElectionTimeoutIsShortened() {
         RaftProperties properties = new RaftProperties();
         TimeDuration shortest = TimeDuration.valueOf(500, TimeUnit.MILLISECONDS);
         TimeDuration longest = TimeDuration.valueOf(1, TimeUnit.SECONDS);

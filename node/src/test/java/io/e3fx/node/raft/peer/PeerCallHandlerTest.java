@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the peer port with calls from a non-member. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class PeerCallHandlerTest {
-    /** Far below any request timeout. */
+    /** A timeout far below any request timeout. */
     private static final Duration QUICK = Duration.ofSeconds(5);
 
     @TempDir

@@ -32,7 +32,7 @@ public final class Bcrypt {
 
     private static final int IDLE_SECONDS = 60;
 
-    /** Platform threads, because a hash would occupy the carrier of a virtual one. */
+    /** Creates platform threads, because hashing on a virtual thread would occupy its carrier thread. */
     public static final ThreadFactory THREADS =
             Thread.ofPlatform().name("password-", 0).daemon().factory();
 

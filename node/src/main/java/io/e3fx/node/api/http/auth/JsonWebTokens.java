@@ -16,12 +16,12 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Issues and checks JSON web tokens (RFC 7519) with etcd's claims. A token is always verified by the configured method, whatever
- * its header names. Immutable.
+ * Issues and checks JSON web tokens (RFC 7519) with etcd's claims. A token is always verified with the configured
+ * algorithm, regardless of the algorithm in its header. Immutable.
  *
  * @param method the name of the signer's algorithm, such as RS256
  * @param signer holds the keys
- * @param ttl the time after a login at which its token expires
+ * @param ttl how long a token is valid after the login
  */
 public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -63,7 +63,7 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
         }
     }
 
-    /** Like {@link #verify} without checking the signature: the result must not grant anything. */
+    /** Like {@link #verify}, but does not check the signature, so the result must not be used to grant access. */
     public static Optional<Claims> unverified(String token, Instant now) {
         String[] parts = token.split("\\.", -1);
         if (parts.length != 3) {
@@ -77,7 +77,10 @@ public record JsonWebTokens(String method, TokenSigner signer, Duration ttl) {
         }
     }
 
-    /** Streams the claims, because a {@link JsonObject} would hide a null or repeated {@code exp}. */
+    /**
+     * Reads the claims with the streaming parser, because a {@link JsonObject} would hide a null or repeated {@code
+     * exp}.
+     */
     private static Optional<Claims> claims(JsonParser json, long nowSeconds) {
         Optional<String> user = Optional.empty();
         long revision = -1;

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
     /**
-     * Whether the caller is a root user: by name and password or, if it sends none, by its client certificate. Fails as {@link
-     * Bcrypt#check} does.
+     * Checks whether the caller is a root user. The caller is identified by name and password or, if it sends none, by
+     * its client certificate. The future fails in the same cases as {@link Bcrypt#check}.
      */
     public CompletableFuture<Boolean> isRoot(
             State state, BasicCredentials credentials, Optional<String> certifiedUser) {

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Completes each HTTP/1.1 chunk at once. Jetty (12.1.14) sends the CRLF that ends a chunk only with the next chunk, and
- * clients that wait for it, such as urllib3 in Patroni, then see each watch event when the next one arrives.
+ * clients that wait for the CRLF, such as urllib3 in Patroni, then see each watch event only when the next one arrives.
  *
- * <p>It frames all writes but the last of a response, so Jetty never has a CRLF outstanding.
+ * <p>This class adds the chunk framing to every write of a response except the last, so Jetty never has a CRLF
+ * outstanding.
  */
 public final class ChunkGenerator extends HttpGenerator {
     private long nextChunkBytes;

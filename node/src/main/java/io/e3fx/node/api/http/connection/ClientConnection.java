@@ -14,11 +14,11 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
- * An HTTP/1.1 connection that differs from Jetty's by using a {@link ChunkGenerator}, and in two other ways.
+ * An HTTP/1.1 connection that uses a {@link ChunkGenerator}. It differs from Jetty's connection in two more ways.
  *
  * <p>It does not interpret the request target. Jetty would parse it as a file path and reject some targets that etcd
- * serves or redirects, such as {@code /..} (case path-dots) and {@code /..;x}. Jetty is given {@code /?TARGET} instead,
- * and {@code RequestTarget} parses the target.
+ * serves or redirects, such as {@code /..} (recorded case path-dots) and {@code /..;x}. Jetty is given {@code /?TARGET}
+ * instead, and {@code RequestTarget} parses the target.
  *
  * <p>Only one thread reads at a time. After a malformed request, Jetty (12.1.14) may start a second reader before the
  * first has returned. Both then release the buffer to the pool, so two connections end up sharing it, and clients
@@ -34,7 +34,7 @@ public final class ClientConnection extends HttpConnection {
         super(configuration, connector, endPoint);
     }
 
-    /** Returns the raw request target. etcd treats {@code #} as part of the target (case path-fragment). */
+    /** Returns the raw request target. etcd treats {@code #} as part of the target (recorded case path-fragment). */
     public static String target(Request request) {
         HttpURI wrapped = request.getHttpURI();
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {

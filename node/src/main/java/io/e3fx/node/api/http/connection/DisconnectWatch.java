@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class DisconnectWatch {
     private static final byte[] NOTHING = {};
 
-    /** Enough for a whole request line. A client has no reason to send more after a pending request. */
+    /**
+     * The read-ahead limit, which fits a whole request line. A client has no reason to send more while a request is
+     * pending.
+     */
     private static final int MAX_READ_AHEAD_BYTES = 4 << 10;
 
     /** The end point's underlying read operation. */
@@ -109,8 +112,8 @@ final class DisconnectWatch {
                     return;
                 }
                 if (readAhead()) {
-                    // Must hold the lock: after end(), this would displace the connection's own read and close the
-                    // connection.
+                    // Register while holding the lock. A registration after end() would displace the connection's own
+                    // read and close the connection.
                     endPoint.tryFillInterested(this);
                     return;
                 }

@@ -20,7 +20,7 @@ final class JsonMessages<Q extends Message> {
         this.empty = empty;
     }
 
-    @SuppressWarnings("unchecked") // a message's builder makes messages of its type
+    @SuppressWarnings("unchecked") // The builder comes from a message of the same type.
     CallWire.Inbound<Q> next() {
         while (at < text.length && " \t\r\n".indexOf(text[at]) >= 0) {
             at++;

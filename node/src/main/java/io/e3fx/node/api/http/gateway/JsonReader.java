@@ -27,11 +27,11 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Parses one JSON value into a message, with the same rules and error messages as etcd's gateway (cases
+ * Parses one JSON value into a message, with the same rules and error messages as etcd's gateway (recorded cases
  * json-wrong-types, json-numbers). Confined to one thread.
  */
 final class JsonReader {
-    /** Has no string length limit, because the request size is already limited. */
+    /** The parser needs no string length limit, because the request size is already limited. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
@@ -161,7 +161,10 @@ final class JsonReader {
         return field.getEnumType().findValueByNumberCreatingIfUnknown(number.intValue());
     }
 
-    /** Decodes from the text itself unless the string has escapes: the parser would make several copies of a large value. */
+    /**
+     * Decodes base64 directly from the input, unless the string has escapes. Going through the parser would copy a
+     * large value several times.
+     */
     private Optional<Object> bytes() {
         int start = position() + 1;
         int end = start;

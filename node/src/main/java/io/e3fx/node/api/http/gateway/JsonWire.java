@@ -25,7 +25,10 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
             new PreEncodedHttpField("Grpc-Metadata-Content-Type", "application/grpc");
     private static final String BEARER = "Bearer ";
 
-    /** A chunk starts with its length, which takes a second encoding pass. Larger responses are split into chunks instead. */
+    /**
+     * The largest response that is sent as a single HTTP chunk; larger responses are split. A chunk starts with its
+     * length, and computing the length takes a second encoding pass.
+     */
     private static final int MAX_ONE_CHUNK_BYTES = 4 << 20;
 
     private final ServerExchange exchange;
@@ -52,7 +55,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
 
     /**
      * Reads the next request. A single-request method gets the first JSON value and ignores the rest; an empty body is
-     * an empty request. On a bidirectional stream, a malformed request is treated as the end of input (case
+     * an empty request. On a bidirectional stream, a malformed request is treated as the end of input (recorded case
      * watch-bad-json).
      */
     @Override
@@ -120,7 +123,7 @@ final class JsonWire<Q extends Message, R extends Message> implements CallWire<Q
             begin();
             exchange.response().write(true, unaryResponse, callback);
         } else if (method.kind() == Rpc.Kind.UNARY && hasWritten) {
-            // The deadline passed while the response was being written; it is complete.
+            // The deadline passed during the write, but the whole response has been sent.
             exchange.response().write(true, BufferUtil.EMPTY_BUFFER, callback);
         } else if (method.kind() == Rpc.Kind.UNARY) {
             reject(exchange, status, callback);

@@ -29,12 +29,12 @@ public final class JsonWriter {
 
     private JsonWriter() {}
 
-    /** The response of a unary method. */
+    /** Encodes the response of a unary method. */
     public static ByteBuffer only(Message message) {
         return ByteBuffer.wrap(encode(json -> MessageJson.write(json, message)));
     }
 
-    /** One response of a stream, as a line. */
+    /** Encodes one response of a stream as a line. */
     public static ByteBuffer line(Message message) {
         return ByteBuffer.wrap(encode(json -> {
             json.writeStartObject();
@@ -45,7 +45,7 @@ public final class JsonWriter {
         }));
     }
 
-    /** The same bytes as {@link #only}, for a message of any size. */
+    /** Like {@link #only}, but encodes lazily, so the message may be of any size. */
     public static LazyBytes lazyOnly(Message message) {
         if (LazyMessage.knownSize(message) <= LazyBytes.MAX_STEP_BYTES) {
             return literal(only(message));
@@ -59,7 +59,7 @@ public final class JsonWriter {
                 "}");
     }
 
-    /** The same bytes as {@link #line}, for a message of any size. */
+    /** Like {@link #line}, but encodes lazily, so the message may be of any size. */
     public static LazyBytes lazyLine(Message message) {
         return LazyBytes.concat(LazyBytes.of("{\"result\":"), lazyOnly(message), LazyBytes.of("}\n"));
     }

@@ -160,7 +160,7 @@ public final class GrpcFrames {
         }
     }
 
-    /** Whether the message that is being read was rejected for its length. */
+    /** Whether the current message was rejected because it is too long. */
     boolean isOversized() {
         return declaredLength() > limit;
     }

@@ -65,7 +65,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
         };
     }
 
-    @SuppressWarnings("unchecked") // a message's parser makes messages of its type
+    @SuppressWarnings("unchecked") // The parser comes from a message of the same type.
     private Inbound<Q> parse(byte[] bytes) {
         try {
             return new Inbound.Message<>((Q) emptyRequest.getParserForType().parseFrom(bytes));
@@ -90,7 +90,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
         response.write(false, GrpcWriter.frames(messages), callback);
     }
 
-    /** Headers, messages and trailers go to the socket in one write, if flow control lets them out at once. */
+    /** Sends the headers, messages and trailers in one socket write, if flow control allows. */
     @Override
     public void writeAndEnd(List<R> messages, CallStatus status, Callback callback) {
         var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
@@ -100,8 +100,8 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
             CallWire.super.writeAndEnd(messages, status, callback);
         } finally {
             if (!writes.release()) {
-                // The socket buffer is full. Sending any frame makes Jetty wait until it is writable, and the buffered
-                // bytes go out first.
+                // The socket buffer is full. Send a ping: any frame makes Jetty wait until the socket is writable, and
+                // the held bytes are then sent before the frame.
                 connection.getSession().ping(new PingFrame(false), Callback.NOOP);
             }
         }

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Encodes responses as gRPC's length-prefixed messages. */
 public final class GrpcWriter {
-    /** A tag and a length, each a varint of 32 bits. */
+    /** The maximum size of a field's tag and length, each of which is a 32-bit varint. */
     private static final int MAX_PREFIX_BYTES = 10;
 
     private GrpcWriter() {}
@@ -40,7 +40,7 @@ public final class GrpcWriter {
         return frames.flip();
     }
 
-    /** The same bytes as {@link #frames}, for messages of any size. */
+    /** Like {@link #frames}, but encodes lazily, so the messages may be of any size. */
     public static LazyBytes lazyFrames(List<? extends Message> messages) {
         return LazyBytes.concat(messages.stream().map(GrpcWriter::frame));
     }

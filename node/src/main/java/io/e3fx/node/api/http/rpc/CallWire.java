@@ -22,7 +22,7 @@ public interface CallWire<Q, R> {
     /** Polls for the next input from the client. */
     Inbound<Q> read();
 
-    /** Whether a write may have more than one response. */
+    /** Whether several responses may be sent in one write. */
     boolean supportsBatches();
 
     /** Sends small responses in one write. */

@@ -11,7 +11,7 @@ final class CountedBidiStream<Q extends Message, R extends Message> implements B
     private final CallMetrics.Method calls;
     private final long startNanos = System.nanoTime();
 
-    /** Remains CANCELLED if the client disconnects. */
+    /** The final status, which remains CANCELLED if the client disconnects. */
     private StatusCode outcome = StatusCode.CANCELLED;
 
     CountedBidiStream(BidiStream<Q, R> delegate, CallMetrics.Method calls) {

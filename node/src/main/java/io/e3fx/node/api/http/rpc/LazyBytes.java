@@ -52,7 +52,7 @@ public sealed interface LazyBytes {
             piece = ByteBuffer.allocate(maxPieceBytes);
         }
 
-        /** Returns the next piece, which is valid until the next call; an empty one at the end. */
+        /** Returns the next piece, which is valid until the next call. Returns an empty buffer at the end. */
         public ByteBuffer next() {
             piece.clear();
             while (piece.hasRemaining() && advance()) {

@@ -47,7 +47,10 @@ public final class LazyMessage extends AbstractMessage {
         this.values = values;
     }
 
-    /** The serialized size of any message if it is known without iterating, else {@link Integer#MAX_VALUE}. */
+    /**
+     * Returns the serialized size of a message, or {@link Integer#MAX_VALUE} if computing the size would require
+     * iterating over a lazy field.
+     */
     public static int knownSize(Message message) {
         return message instanceof LazyMessage lazy && lazy.encodedField == null
                 ? Integer.MAX_VALUE

@@ -82,7 +82,7 @@ public final class ApiServer implements AutoCloseable {
         // The target of a CONNECT request need not match the Host header; RequestRouter responds to it.
         configuration.setHttpCompliance(
                 HttpCompliance.RFC9110.with("ANY_AUTHORITY", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
-        // Otherwise Jetty normalizes the case of well-known header values (case members-post-type).
+        // Otherwise Jetty normalizes the case of well-known header values (recorded case members-post-type).
         configuration.setHeaderCacheCaseSensitive(true);
         return configuration;
     }

@@ -60,7 +60,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         if (http2.isPresent() && http2.get().keepalive().isEnabled()) {
             addEventListener(new KeepalivePings(http2.get().keepalive(), getScheduler()));
         }
-        // With TLS etcd serves gRPC through its HTTP server, which does not limit pings.
+        // Limit pings only without TLS. With TLS, etcd serves gRPC through its HTTP server, which does not limit pings.
         if (tls.isEmpty()
                 && http2.isPresent()
                 && http2.get().keepalive().minTime().isPositive()) {
@@ -112,7 +112,7 @@ sealed class ClientConnector extends ServerConnector implements ClientCertificat
         }
     }
 
-    /** The address for the log, once it is bound. */
+    /** Returns the bound address, for logging. Call only after binding. */
     String boundTo() {
         return "host=" + getHost() + " port=" + getLocalPort();
     }

@@ -10,7 +10,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
-/** Formats Jetty's own error responses as short plain text (cases no-host, bad-request-line). */
+/** Formats Jetty's own error responses as short plain text (recorded cases no-host, bad-request-line). */
 final class JettyErrors implements Request.Handler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {

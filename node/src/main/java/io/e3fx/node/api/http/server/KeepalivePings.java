@@ -19,7 +19,7 @@ final class KeepalivePings implements Connection.Listener {
     private final RpcLimits.Keepalive settings;
     private final Scheduler scheduler;
 
-    /** The next check of each open connection. */
+    /** The next scheduled idle check for each open connection. */
     private final Map<Connection, Scheduler.Task> checks = new ConcurrentHashMap<>();
 
     KeepalivePings(RpcLimits.Keepalive settings, Scheduler scheduler) {
@@ -53,7 +53,7 @@ final class KeepalivePings implements Connection.Listener {
         });
     }
 
-    /** Runs {@code action} if nothing arrives within {@code time}; otherwise starts over. */
+    /** Runs {@code action} if the client sends nothing within {@code time}; otherwise restarts the keepalive timer. */
     private void ifSilent(HTTP2Connection connection, Duration time, Runnable action) {
         long receivedBytes = connection.getBytesIn();
         Runnable check = () -> {

@@ -33,7 +33,8 @@ record PingEnforcement(Duration minTime) implements Connection.Listener {
                     && !ping.isReply()
                     && strikes.isTooMany(System.nanoTime(), ((HTTP2Session) session).getStreamCount() > 0)
                     && !session.isClosed()) {
-                // Jetty would keep the connection until its calls end, which a watch never does.
+                // Also close the socket: Jetty would keep the connection open until all calls end, and a watch never
+                // ends.
                 session.close(ErrorCode.ENHANCE_YOUR_CALM_ERROR.code, "too_many_pings", Callback.from(endPoint::close));
             }
         }

@@ -2,18 +2,20 @@ package io.e3fx.node.api.http.server;
 
 import java.time.Duration;
 
-/** The keepalive enforcement of gRPC for Go, as etcd configures it, for one connection. Thread-safe. */
+/**
+ * Counts the pings that arrive too early on one connection, by the rules of grpc-go as etcd configures it. Thread-safe.
+ */
 final class PingStrikes {
     private static final int MAX_STRIKES = 2;
 
-    /** A client without an open call has no reason to ping. */
+    /** The minimum time between pings for a client without open calls, which has no reason to ping. */
     private static final Duration MIN_IDLE_TIME = Duration.ofHours(2);
 
     private final Duration minTime;
 
     /**
-     * Whether the next ping is exempt. The first ping is, as is a ping after a response, which clients send to estimate
-     * bandwidth.
+     * Whether the next ping is exempt from the limit. The first ping is exempt. So is a ping that follows a response,
+     * because clients send such pings to estimate bandwidth.
      */
     private volatile boolean isExempt = true;
 

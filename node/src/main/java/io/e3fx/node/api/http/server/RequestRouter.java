@@ -23,8 +23,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Routes each request: applies the web guard, adds CORS headers (case cors), redirects non-canonical paths (case
- * path-double-slash), then dispatches to the API that serves the path. Thread-safe and non-blocking.
+ * Routes each request: applies the web guard, adds CORS headers (recorded case cors), redirects non-canonical paths
+ * (recorded case path-double-slash), then dispatches to the API that serves the path. Thread-safe and non-blocking.
  */
 final class RequestRouter extends Handler.Abstract.NonBlocking {
     private final Set<String> corsOrigins;

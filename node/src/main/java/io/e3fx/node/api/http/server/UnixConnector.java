@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens on a Unix domain socket. Jetty's connector for those cannot be given a {@link ClientEndPoint}. */
+/** Listens on a Unix domain socket. Jetty's own Unix socket connector cannot use a {@link ClientEndPoint}. */
 final class UnixConnector extends ClientConnector {
     private static final Logger LOG = LoggerFactory.getLogger(UnixConnector.class);
 
@@ -33,7 +33,10 @@ final class UnixConnector extends ClientConnector {
         socket = (UnixDomainSocketAddress) listener.address();
     }
 
-    /** For a request without a host, such as the HTTP/2 preface, Jetty would parse the socket's path as one, and fail. */
+    /**
+     * Sets a default host name. For a request without a host, such as the HTTP/2 preface, Jetty would otherwise try to
+     * parse the socket path as a host, and fail.
+     */
     private static HttpConfiguration withHostName(HttpConfiguration configuration) {
         HttpConfiguration named = new HttpConfiguration(configuration);
         named.setServerAuthority(new HostPort("localhost"));

@@ -64,8 +64,8 @@ final class WebGuard {
      */
     Optional<Rejection> check(String method, String authority, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
-        // Browsers repeat the host of an absolute target in the Host header, so both need checking only with a
-        // whitelist (case absolute-form).
+        // Check the host in the request line only if there is a whitelist. Otherwise the Host header is enough, because
+        // browsers send the same host in both places (recorded case absolute-form).
         String target = hostWhitelist.contains("*") ? "" : authority;
         for (String named : List.of(target, host == null ? "" : host)) {
             if (!named.isEmpty() && !isServed(hostName(named), listener)) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A response completes just as the watch registers its interest in reading. If that registration outlived the watch, the
- * connection could not register its own, and Jetty would close it.
+ * Tests a race in which a response completes just as the watch registers its interest in reading. If that registration
+ * outlived the watch, the connection could not register its own, and Jetty would close it.
  */
 @Timeout(30)
 class DisconnectWatchTest {
@@ -53,7 +53,10 @@ class DisconnectWatchTest {
         assertThat(disconnected).isFalse();
     }
 
-    /** Before a registration, runs the response until it has finished or needs a lock of the registering thread. */
+    /**
+     * Provokes the race: before read interest is registered, runs the response until it finishes or blocks on a lock
+     * that the registering thread holds.
+     */
     private final class RacingEndPoint extends ByteArrayEndPoint {
         private boolean racesWithResponse;
 

@@ -83,7 +83,7 @@ public final class GrpcClient implements AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // a message's parser makes messages of its type
+        @SuppressWarnings("unchecked") // The parser comes from a message of the same type.
         public T parse(InputStream stream) {
             try {
                 return (T) empty.getParserForType().parseFrom(stream);

@@ -258,7 +258,7 @@ class GrpcWireTest {
         RangeRequest request = RangeRequest.newBuilder().setKey(bytes(50_000)).build();
         assertThat(client.once(request, packed).getKvs(0).getKey()).isEqualTo(request.getKey());
 
-        // Small when compressed, but over the limit when decompressed.
+        // This request is small when compressed, but over the limit when decompressed.
         RangeRequest tooLong =
                 RangeRequest.newBuilder().setKey(bytes(10_000_000)).build();
         var rejection = catchThrowableOfType(StatusRuntimeException.class, () -> client.once(tooLong, packed));
@@ -279,7 +279,7 @@ class GrpcWireTest {
         call.send(request("a", responses));
         call.halfClose();
         assertThat(call.next().getCount()).isEqualTo(1);
-        // Only as many 64 KiB responses as fit in the HTTP/2 and TCP windows.
+        // The server produces only as many 64 KiB responses as fit in the HTTP/2 and TCP windows.
         assertThat(server.service.produced.get()).isLessThan(responses / 2);
         List<Long> counts = new ArrayList<>();
         for (int i = 2; i <= responses; i++) {
@@ -401,7 +401,7 @@ class GrpcWireTest {
                     }
                     out.flush();
                 } catch (IOException _) {
-                    // The test then fails on the missing acknowledgements.
+                    // If this fails, the test fails later because acknowledgements are missing.
                 }
             });
             var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));

@@ -32,7 +32,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
     private final Consumer<Message> responses;
     private final Consumer<CallStatus> end;
 
-    /** An empty element ends the requests. */
+    /** The queued requests. An empty optional marks the end of the stream. */
     private final Queue<Optional<Message>> requests = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger dueTurns = new AtomicInteger();
@@ -115,7 +115,7 @@ public final class InMemoryCall<Q extends Message, R extends Message> implements
         }
     }
 
-    @SuppressWarnings("unchecked") // The method's own parser has produced it.
+    @SuppressWarnings("unchecked") // The request was produced by the method's own parser.
     private void receive(Message request) {
         if (request.getSerializedSize() > limits.requestBytes()) {
             end(RpcLimits.tooLong(request.getSerializedSize(), limits.requestBytes()));

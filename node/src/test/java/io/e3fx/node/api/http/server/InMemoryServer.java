@@ -35,7 +35,7 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.thread.ThreadPool;
 
-/** Serves what {@link ApiServer} serves, without sockets and on the given threads. Thread-safe. */
+/** Serves the same APIs as {@link ApiServer}, but without sockets and on the given threads. Thread-safe. */
 public final class InMemoryServer implements AutoCloseable {
 
     /** Receives one HTTP response. */

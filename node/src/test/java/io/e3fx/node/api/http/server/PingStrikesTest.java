@@ -22,7 +22,7 @@ class PingStrikesTest {
     }
 
     @Test
-    void responseClearsTheStrikes() {
+    void responseResetsCountOfEarlyPings() {
         assertThat(pings(3, EARLY, true)).containsOnly(false);
         strikes.responded();
         assertThat(pings(4, EARLY, true)).containsExactly(false, false, false, true);

@@ -17,7 +17,6 @@ import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
 import io.e3fx.client.v2.V2Node;
 import io.e3fx.client.v2.V2Response;
-import io.e3fx.keyspace.destination.PlanTree;
 
 /** Rules about the data model that span the client, the keyspace module, the command line and the app. */
 @AnalyzeClasses(
@@ -82,15 +81,12 @@ class ModelArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..v2..");
 
-    /** PlanTree is the tree of the preview, and Change labels a row of the journal. */
     @ArchTest
     static final ArchRule plansDoNotCheckForDirectories = noClasses()
             .that()
             .resideInAPackage("io.e3fx.keyspace..")
             .and()
             .resideOutsideOfPackage("..v2..")
-            .and()
-            .doNotBelongToAnyOf(PlanTree.class, io.e3fx.keyspace.undo.Change.class)
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
                     "it is KeyNode.isDirectory",

@@ -296,7 +296,7 @@ class V3ConnectionIT {
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
         assertThat(session.keys().read(Key.ROOT).node()).isPresent();
-        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).nodes().stream()
+        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()
                 .map(Key::toString)

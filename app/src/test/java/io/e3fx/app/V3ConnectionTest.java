@@ -204,7 +204,7 @@ class V3ConnectionTest {
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
         assertThat(session.keys().read(Key.ROOT).node()).isPresent();
-        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).nodes().stream()
+        return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()
                 .map(Key::toString)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.app.awkward.Cell.Expected;
 import io.e3fx.app.awkward.Cell.Step;
 import io.e3fx.app.awkward.FlatKeys.Entry;
+import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.client.ApiVersion;
@@ -112,7 +113,7 @@ final class WriteFeatures {
     private Step previewDeletion(String path) throws EtcdException, InterruptedException {
         OptionalLong revision = cell.session().revision();
         KeyNode node = read(Key.of(path));
-        Plan plan = Plan.deleting(List.of(node), revision).counted(keys);
+        Plan plan = PlanRows.deleting(List.of(node), revision).counted(keys);
         int count = ReportedFailure.require(
                         DeleteCount.Exact.class, plan.deleteCount().orElseThrow())
                 .keys();

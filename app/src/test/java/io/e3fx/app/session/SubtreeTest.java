@@ -10,6 +10,7 @@ import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.v2.DirectoryTree;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +34,11 @@ class SubtreeTest {
         keys.put("/a/b/c", "1");
         keys.put("/a/d", "22");
         Subtree subtree = read("/a", FIVE);
-        assertThat(subtree.nodes())
+        assertThat(DirectoryTree.of(subtree, Key.of("/a")))
                 .extracting(KeyNode::key)
                 .containsExactly(Key.of("/a"), Key.of("/a/b"), Key.of("/a/d"), Key.of("/a/b/c"));
-        assertThat(subtree.keyCount()).isEqualTo(2);
-        assertThat(subtree.directoryCount()).isEqualTo(2);
+        assertThat(subtree.keys()).hasSize(2);
+        assertThat(subtree.directories()).hasSize(2);
         assertThat(subtree.valueBytes()).isEqualTo(3);
         assertThat(keys.takeReads()).containsExactly("/a", "/a/b");
     }
@@ -48,14 +49,14 @@ class SubtreeTest {
         keys.use(api);
         keys.put("/k", "v");
         assertThat(read("/k", FIVE))
-                .isEqualTo(new Subtree(List.of(keys.node("/k").orElseThrow())));
+                .isEqualTo(Subtree.of(List.of(keys.node("/k").orElseThrow())));
     }
 
     @Test
     void stopsAtNodeLimit() throws Exception {
         keys.use(ApiVersion.V2);
         keys.putMany(4, i -> "/a/" + i, "");
-        assertThat(read("/a", FIVE).nodes()).hasSize(5);
+        assertThat(read("/a", FIVE).size(Key.of("/a"))).isEqualTo(5);
         keys.put("/a/4", "");
         assertThatThrownBy(() -> read("/a", FIVE)).isEqualTo(new TooLargeException(6));
     }
@@ -104,7 +105,9 @@ class SubtreeTest {
         keys.put("/a/b/c", "1");
         Subtree subtree =
                 Subtree.read(keys, Key.of("/a"), FIVE, _ -> keys.write(new Write.DeletePrefix(Key.of("/a/b"))));
-        assertThat(subtree.nodes()).extracting(KeyNode::key).containsExactly(Key.of("/a"));
+        assertThat(DirectoryTree.of(subtree, Key.of("/a")))
+                .extracting(KeyNode::key)
+                .containsExactly(Key.of("/a"));
     }
 
     @Test
@@ -113,8 +116,9 @@ class SubtreeTest {
         keys.put("/a/b/c", "2");
         Key top = Key.of("/a");
         Subtree subtree = read("/a", FIVE);
-        assertThat(subtree.nodes()).extracting(KeyNode::key).containsExactly(Key.of("/a/b/c"), top.own());
-        assertThat(subtree.withDirectories(top).nodes())
+        assertThat(subtree.directories()).isEmpty();
+        assertThat(subtree.keys()).extracting(KeyNode::key).containsExactly(Key.of("/a/b/c"), top.own());
+        assertThat(DirectoryTree.of(subtree, top))
                 .extracting(KeyNode::key)
                 .containsExactly(top, Key.of("/a/b"), Key.of("/a/b/c"), top.own());
     }

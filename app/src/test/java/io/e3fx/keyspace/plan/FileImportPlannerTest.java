@@ -3,6 +3,7 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
@@ -40,7 +41,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("a.json"), "{}");
         keys.put("/t/a.json", "old");
         Plan plan = plan("d", "a.json");
-        assertThat(plan.items())
+        assertThat(PlanRows.of(plan))
                 .extracting(item -> item.target() + " " + item.place())
                 .containsExactlyInAnyOrder("/t/d FREE", "/t/d/inside FREE", "/t/a.json TAKEN");
         assertThat(plan.unreadable().files()).isEmpty();
@@ -52,7 +53,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
         Plan plan = plan("bytes", "ten", "eleven", "missing");
-        assertThat(plan.items()).extracting(PlanItem::target).containsExactly(Key.of("/t/ten"));
+        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(Key.of("/t/ten"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
     }
 
@@ -61,7 +62,7 @@ class FileImportPlannerTest {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
         Plan plan = plan("d");
-        assertThat(plan.items()).extracting(PlanItem::target).containsExactly(Key.of("/t/d"));
+        assertThat(PlanRows.of(plan)).extracting(PlanItem::target).containsExactly(Key.of("/t/d"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
     }
 

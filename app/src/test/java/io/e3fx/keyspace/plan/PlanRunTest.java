@@ -3,6 +3,7 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
@@ -106,7 +107,7 @@ class PlanRunTest {
         keys.put("/b/k", "old");
         keys.put("/b/d", "a key where a directory shall be");
         Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")));
-        assertThat(plan.items())
+        assertThat(PlanRows.of(plan))
                 .extracting(item -> item.target() + " " + item.place())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
@@ -118,12 +119,24 @@ class PlanRunTest {
     }
 
     @Test
+    void v3PlanHasOnlyKeysAndItsPreviewAddsDirectories() throws Exception {
+        keys.put("/a/d/k", "1");
+        Plan plan = plan(Transfer.to(Kind.MOVE, Key.of("/a"), Key.of("/b")));
+        assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
+        assertThat(plan.directories()).isEmpty();
+        assertThat(plan.isPlain()).isFalse();
+        assertThat(PlanRows.of(plan))
+                .extracting(PlanItem::target)
+                .containsExactly(Key.of("/b"), Key.of("/b/d"), Key.of("/b/d/k"));
+    }
+
+    @Test
     void ancestorKeyBlocksTarget() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
         Plan plan = plan(Transfer.to(Kind.COPY, Key.of("/x"), Key.of("/a/b/c")));
-        assertThat(plan.items())
+        assertThat(PlanRows.of(plan))
                 .allSatisfy(item -> assertThat(item.blocker().map(TaskFailure.Blocked::cause))
                         .contains(Key.of("/a")));
         assertThat(plan.count(PlanItem.TargetState.BLOCKED)).isEqualTo(2);
@@ -236,7 +249,7 @@ class PlanRunTest {
     void planRespectsLimits(ApiVersion api) throws Exception {
         keys.use(api);
         keys.putMany(9, i -> "/a/" + i, "");
-        assertThat(plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b"))).items())
+        assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, Key.of("/a"), Key.of("/b")))))
                 .hasSize(10);
         keys.put("/c", "");
         Transfer both = Transfer.into(Kind.COPY, List.of(Key.of("/a"), Key.of("/c")), Key.of("/t"), '/');
@@ -274,7 +287,7 @@ class PlanRunTest {
         TaskReport report = kit.clock()
                 .call(() -> new PlanRun(
                                 keys,
-                                Plan.deleting(List.of(first, second, directory), OptionalLong.empty()),
+                                PlanRows.deleting(List.of(first, second, directory), OptionalLong.empty()),
                                 limits,
                                 kit.clock())
                         .run(new Watcher(_ -> false)));

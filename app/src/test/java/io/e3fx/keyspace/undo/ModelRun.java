@@ -2,6 +2,7 @@ package io.e3fx.keyspace.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.SnapshotSession;
@@ -414,7 +415,7 @@ final class ModelRun {
                 "DELETE " + path,
                 requested,
                 false,
-                access -> new PlanRun(access, Plan.deleting(List.of(node), revision), LIMITS, CLOCK));
+                access -> new PlanRun(access, PlanRows.deleting(List.of(node), revision), LIMITS, CLOCK));
     }
 
     /** A save of the editor, or a new key with a TTL. */

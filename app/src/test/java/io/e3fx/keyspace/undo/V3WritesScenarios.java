@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.e3fx.app.keys.operations.PlanRows;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.history.Deletion;
@@ -229,7 +230,7 @@ abstract class V3WritesScenarios {
         OperationLimits tooSmall = new OperationLimits(new Subtree.Bounds(2, 100), 1, 5, 100);
 
         TaskReport report = new PlanRun(
-                        task(Activity.DELETE), Plan.deleting(List.of(read("/d")), previewed), tooSmall, clock)
+                        task(Activity.DELETE), PlanRows.deleting(List.of(read("/d")), previewed), tooSmall, clock)
                 .run(MONITOR);
 
         assertThat(report.applied()).isEqualTo(KeyTally.NONE);
@@ -471,7 +472,7 @@ abstract class V3WritesScenarios {
 
     PlanRun deletion(String directory) throws EtcdException, InterruptedException {
         OptionalLong revision = session.revision();
-        return new PlanRun(task(Activity.DELETE), Plan.deleting(List.of(read(directory)), revision), LIMITS, clock);
+        return new PlanRun(task(Activity.DELETE), PlanRows.deleting(List.of(read(directory)), revision), LIMITS, clock);
     }
 
     private long putLeased(String... paths) throws Exception {

@@ -6,13 +6,14 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Scan;
-import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -115,8 +116,17 @@ interface SubtreeContract extends ContractPart {
 
         /** The names below a directory, with the directories that they imply. */
         List<String> tree(Key top) {
-            List<KeyNode> tree = new Subtree(nodes).withDirectories(top).nodes();
-            return names(tree.subList(1, tree.size()));
+            Set<Key> seen = new HashSet<>(top.ancestors());
+            seen.add(top);
+            List<KeyNode> tree = new ArrayList<>();
+            for (KeyNode node : nodes) {
+                node.key().ancestors().stream()
+                        .filter(seen::add)
+                        .map(KeyNode::directory)
+                        .forEach(tree::add);
+                tree.add(node);
+            }
+            return names(tree);
         }
 
         List<String> names() {

@@ -60,7 +60,7 @@ final class DeleteDialog extends RequestDialog {
         this.context = context;
         this.actions = actions;
         counting = new Latest(context.background());
-        plan = Plan.deleting(nodes, revision);
+        plan = PlanRows.deleting(nodes, revision);
         markDestructive();
         nodes.stream().limit(MAX_LISTED).map(node -> node.key().toString()).forEach(this::addPath);
         if (nodes.size() > MAX_LISTED) {
@@ -119,7 +119,7 @@ final class DeleteDialog extends RequestDialog {
 
     private void countAt(OptionalLong current) {
         revision = current;
-        plan = Plan.deleting(nodes, revision);
+        plan = PlanRows.deleting(nodes, revision);
         Plan uncounted = plan;
         counting.request(
                 () -> uncounted.counted(access),

@@ -420,7 +420,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void start(TransferDialog.Request request, Plan plan) {
-        Key target = plan.items().getFirst().target();
+        Key target = PlanRows.of(plan).getFirst().target();
         TaskLabel label = new TaskLabel(
                 request.activity(),
                 request.sources().getFirst()

@@ -9,6 +9,7 @@ import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.files.Folders;
 import io.e3fx.keyspace.formats.UserFiles;
+import io.e3fx.keyspace.v2.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -52,20 +53,20 @@ public final class OutgoingFiles {
             if (subtree.isEmpty()) {
                 return Optional.empty();
             }
-            nodes += subtree.get().nodes().size();
+            nodes += subtree.get().size(path);
             bytes += subtree.get().valueBytes();
             if (nodes > BOUNDS.maxNodes() || bytes > BOUNDS.maxValueBytes()) {
                 return Optional.empty();
             }
-            outgoing.add(subtree.get());
+            outgoing.add(DirectoryTree.of(subtree.get(), path));
         }
         return Optional.of(outgoing);
     }
 
     private static Optional<Subtree> read(KeyAccess keys, Key path) throws InterruptedException {
         try {
-            return Optional.of(Subtree.read(keys, path, BOUNDS, _ -> {}).withDirectories(path))
-                    .filter(subtree -> subtree.nodes().stream()
+            return Optional.of(Subtree.read(keys, path, BOUNDS, _ -> {}))
+                    .filter(subtree -> subtree.keys().stream()
                             .flatMap(node -> node.value().stream())
                             .noneMatch(LostBytes::areIn));
         } catch (EtcdException _) {
@@ -73,9 +74,9 @@ public final class OutgoingFiles {
         }
     }
 
-    private void add(Subtree subtree) {
+    private void add(List<KeyNode> tree) {
         Map<Key, Path> parents = new HashMap<>();
-        for (KeyNode node : subtree.nodes()) {
+        for (KeyNode node : tree) {
             Path parent = parents.getOrDefault(node.key().parent(), folder);
             Path place = free(parent, UserFiles.fileName(node.key().name().text()));
             if (node.isDirectory()) {
@@ -84,7 +85,7 @@ public final class OutgoingFiles {
             } else {
                 files.put(place, node.value().orElse(Bytes.EMPTY));
             }
-            if (node.equals(subtree.nodes().getFirst())) {
+            if (node.equals(tree.getFirst())) {
                 roots.add(place);
             }
         }

@@ -11,6 +11,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Transfer;
+import java.util.List;
 import javafx.collections.FXCollections;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -31,13 +32,14 @@ final class PlanPane extends VBox {
         this.plan = plan;
         this.texts = texts;
         getStyleClass().add("plan");
-        getChildren()
-                .add(message(texts.get("plan.summary", plan.keyCount(), plan.directoryCount(), plan.valueBytes())));
-        ListView<PlanItem> items = new ListView<>(FXCollections.observableList(plan.items()));
+        List<PlanItem> rows = PlanRows.of(plan);
+        int directoryCount = rows.size() - plan.keyCount();
+        getChildren().add(message(texts.get("plan.summary", plan.keyCount(), directoryCount, plan.valueBytes())));
+        ListView<PlanItem> items = new ListView<>(FXCollections.observableList(rows));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
         items.setFixedCellSize(ROW_HEIGHT);
-        items.setPrefHeight(Math.clamp(plan.items().size() * ROW_HEIGHT + 6, 62, 190));
+        items.setPrefHeight(Math.clamp(rows.size() * ROW_HEIGHT + 6, 62, 190));
         items.setCellFactory(_ -> new ItemCell());
         getChildren().add(items);
         int taken = plan.count(TargetState.TAKEN);
@@ -70,7 +72,7 @@ final class PlanPane extends VBox {
                             plan.unreadable().files().size(),
                             String.join(", ", plan.unreadable().files().subList(0, named)))));
         }
-        if (plan.directoryCount() > 0 && !isFiles) {
+        if (directoryCount > 0 && !isFiles) {
             String omitted = plan.unreadable().hasHiddenKeys() ? "plan.hidden." : "plan.later.";
             getChildren().add(message(texts.get(omitted + (plan.kind() == Transfer.Kind.MOVE ? "move" : "copy"))));
         }

@@ -168,7 +168,7 @@ final class TransferDialog extends RequestDialog {
             showError(text("transfer.lost.tick"));
         } else {
             close();
-            planned.map(PlanPane::plan).filter(plan -> !plan.items().isEmpty()).ifPresent(start);
+            planned.map(PlanPane::plan).filter(Plan::hasTargets).ifPresent(start);
         }
     }
 

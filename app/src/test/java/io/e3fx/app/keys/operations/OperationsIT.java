@@ -257,7 +257,10 @@ abstract class OperationsIT {
                 access -> new PlanRun(access, plan(Kind.COPY).with(OnExisting.OVERWRITE), LIMITS, clock),
                 access -> new PlanRun(access, plan(Kind.MOVE).with(OnExisting.OVERWRITE), LIMITS, clock),
                 access -> new PlanRun(
-                        access, Plan.deleting(List.of(read("/a"), read("/b/k")), OptionalLong.empty()), LIMITS, clock));
+                        access,
+                        PlanRows.deleting(List.of(read("/a"), read("/b/k")), OptionalLong.empty()),
+                        LIMITS,
+                        clock));
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         ChangesViewModel changes =
                 new ChangesViewModel(keys, new TasksViewModel(background, clock), background, clock, _ -> {});
@@ -365,7 +368,7 @@ abstract class OperationsIT {
             Key path = Key.of(directory);
             if (assertDoesNotThrow(() -> keys.read(path)).node().isPresent()) {
                 assertDoesNotThrow(() -> Subtree.read(keys, path, LIMITS.planned(), _ -> {}))
-                        .nodes()
+                        .keys()
                         .forEach(node -> node.value()
                                 .ifPresent(value -> values.put(node.key().text(), value.text())));
             }

@@ -6,20 +6,23 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * The entries at and below a path, in memory. Immutable.
  *
- * @param nodes the keys; if the store has directories, also those, each before its contents
+ * @param directories the directories that v2 or a file system stores, parents first; empty for v3
  * @param unreadable the ranges that the user may not read, which may contain more keys
  * @param omitsHiddenKeys whether the store may have left keys out of its listings
  */
-public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+public record Subtree(
+        List<KeyNode> keys, List<StoredDirectory> directories, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+    /** A directory and its index among all listed keys and directories. */
+    public record StoredDirectory(KeyNode node, int listingIndex) {}
+
     /**
      * Limits on a read.
      *
@@ -42,13 +45,27 @@ public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean om
     }
 
     public Subtree {
-        nodes = List.copyOf(nodes);
+        keys = List.copyOf(keys);
+        directories = List.copyOf(directories);
         unreadable = List.copyOf(unreadable);
     }
 
     /** Creates a subtree with no unreadable or hidden parts. */
-    public Subtree(List<KeyNode> nodes) {
-        this(nodes, List.of(), false);
+    public static Subtree of(List<KeyNode> listing) {
+        return of(listing, List.of(), false);
+    }
+
+    private static Subtree of(List<KeyNode> listing, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+        List<KeyNode> keys = new ArrayList<>();
+        List<StoredDirectory> directories = new ArrayList<>();
+        for (KeyNode node : listing) {
+            if (node.isDirectory()) {
+                directories.add(new StoredDirectory(node, keys.size() + directories.size()));
+            } else {
+                keys.add(node);
+            }
+        }
+        return new Subtree(keys, directories, unreadable, omitsHiddenKeys);
     }
 
     /**
@@ -64,39 +81,26 @@ public record Subtree(List<KeyNode> nodes, List<KeyRange> unreadable, boolean om
         Scan.Coverage coverage = keys.scan(Scan.subtree(path), collector);
         List<KeyNode> nodes = collector.existing();
         progress.accept(nodes.size());
-        return new Subtree(nodes, coverage.unreadable(), coverage.omitsHiddenKeys());
+        return of(nodes, coverage.unreadable(), coverage.omitsHiddenKeys());
     }
 
-    /**
-     * Adds the directories that the keys imply, each before its contents.
-     *
-     * @param top the path that was read, which becomes the first node
-     */
-    public Subtree withDirectories(Key top) {
-        Map<Key, KeyNode> tree = new LinkedHashMap<>();
-        tree.put(top, KeyNode.directory(top));
-        for (KeyNode node : nodes) {
-            for (Key ancestor : node.key().ancestors()) {
-                if (ancestor.isAtOrBelow(top)) {
-                    tree.computeIfAbsent(ancestor, KeyNode::directory);
-                }
-            }
-            tree.put(node.key(), node);
-        }
-        return new Subtree(List.copyOf(tree.values()), unreadable, omitsHiddenKeys);
+    /** Counts the distinct prefixes at and below the path that was read, including empty stored directories. */
+    public int prefixCount(Key top) {
+        return (int) Stream.concat(
+                        directories.stream().map(stored -> stored.node().key()),
+                        keys.stream().flatMap(key -> key.key().ancestors().stream()))
+                .filter(prefix -> prefix.isAtOrBelow(top))
+                .distinct()
+                .count();
     }
 
-    public int keyCount() {
-        return (int) nodes.stream().filter(node -> !node.isDirectory()).count();
-    }
-
-    /** Counts the directories among the nodes, including the top one. */
-    public int directoryCount() {
-        return nodes.size() - keyCount();
+    /** The number of keys and prefixes, which is what the limits of plans and of undo count. */
+    public int size(Key top) {
+        return keys.size() + prefixCount(top);
     }
 
     public long valueBytes() {
-        return nodes.stream().mapToLong(Subtree::valueBytes).sum();
+        return keys.stream().mapToLong(Subtree::valueBytes).sum();
     }
 
     /** Returns the size of the node's value; 0 for a directory. */

@@ -19,9 +19,10 @@ public interface Destination {
     /**
      * The current state of a plan's targets.
      *
+     * @param directories those that the source or the destination stores; empty from v3 to v3
      * @param unreadable the ranges with targets that the user may not read
      */
-    record Targets(PlanTree tree, List<KeyRange> unreadable) {}
+    record Targets(List<PlanItem> puts, List<PlanItem> directories, List<KeyRange> unreadable) {}
 
     /**
      * What a run does with the keys of a plan.
@@ -33,12 +34,8 @@ public interface Destination {
     /** The writes of one item. */
     record Step(PlanItem item, Mutation.Group group) {}
 
-    /**
-     * Finds the targets that exist or cannot be written.
-     *
-     * @param tops the paths that contain all targets
-     */
-    Targets read(List<Key> tops, PlanTree wanted) throws EtcdException, InterruptedException;
+    /** Finds the targets that exist or cannot be written. */
+    Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException;
 
     /** Counts the keys that a prefix delete would remove. An exception of {@code progress} ends the read. */
     int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException;

@@ -32,8 +32,9 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
 
     /** Reads only the targets themselves, however many other keys share their prefixes. */
     @Override
-    public Targets read(List<Key> tops, PlanTree wanted) throws EtcdException, InterruptedException {
-        List<Key> targets = wanted.keys().stream().map(PlanItem::target).toList();
+    public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
+        List<PlanItem> wanted = sources.stream().flatMap(PlanSource::puts).toList();
+        List<Key> targets = wanted.stream().map(PlanItem::target).toList();
         Map<Bytes, KeyNode> existing = new HashMap<>();
         long bytes = 0;
         for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
@@ -48,12 +49,18 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
         List<KeyRange> unreadable = revisions.unreadable().stream()
                 .filter(range -> targets.stream().anyMatch(range::contains))
                 .toList();
-        PlanTree tree = wanted.mapKeys(item -> unreadable.stream().anyMatch(range -> range.contains(item.target()))
-                ? item.blocked(Blocked.Reason.UNREADABLE)
-                : Optional.ofNullable(existing.get(item.target().bytes()))
-                        .map(item::takenBy)
-                        .orElse(item));
-        return new Targets(tree, unreadable);
+        List<PlanItem> puts = wanted.stream()
+                .map(item -> unreadable.stream().anyMatch(range -> range.contains(item.target()))
+                        ? item.blocked(Blocked.Reason.UNREADABLE)
+                        : Optional.ofNullable(existing.get(item.target().bytes()))
+                                .map(item::takenBy)
+                                .orElse(item))
+                .toList();
+        List<PlanItem> stored = sources.stream()
+                .flatMap(source ->
+                        source.subtree().directories().stream().map(directory -> source.item(directory.node())))
+                .toList();
+        return new Targets(puts, stored, unreadable);
     }
 
     @Override

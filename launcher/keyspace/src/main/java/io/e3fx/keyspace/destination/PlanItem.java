@@ -6,7 +6,7 @@ import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.Optional;
 
 /**
- * One row of a plan. Immutable.
+ * A key or stored directory of a plan, and the state of its target. Immutable.
  *
  * @param existing the conflicting key at the target, if any
  * @param blocker why the item is blocked, if it is

@@ -6,7 +6,7 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +30,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     }
 
     /**
-     * The keys of a file, preceded by their parent directories.
+     * The keys of a file.
      *
      * @param mayOmit tests whether a key that the subtree lacks may still exist at the file's origin
      */
@@ -39,13 +39,13 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     /**
      * Maps the entries of a file to keys in this cluster.
      *
-     * @param top the destination directory, which is part of the result unless it is the root
+     * @param top the destination directory
      */
     public Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
         Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
         Losses.Collector losses = new Losses.Collector();
         List<KeyNode> keys = new ArrayList<>();
-        Set<Key> directories = new LinkedHashSet<>();
+        Set<Key> directories = new HashSet<>();
         for (FileEntry entry : contents.entries()) {
             Bytes name = start.concat(entry.name());
             if (name.isEmpty()) {
@@ -59,11 +59,9 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 keys.add(node(path, entry, now));
             }
         }
-        List<KeyNode> nodes = new ArrayList<>();
-        directories.forEach(path -> nodes.add(KeyNode.directory(path)));
-        keys.forEach(key ->
-                nodes.add(directories.contains(key.key()) ? key.at(key.key().own()) : key));
-        return new Wanted(new Subtree(nodes), mayOmit(contents, start, top), losses.losses());
+        keys.replaceAll(
+                key -> directories.contains(key.key()) ? key.at(key.key().own()) : key);
+        return new Wanted(Subtree.of(keys), mayOmit(contents, start, top), losses.losses());
     }
 
     private Predicate<Key> mayOmit(FileContents contents, Bytes start, Key top) {

@@ -4,7 +4,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
@@ -52,8 +51,7 @@ public sealed interface DeleteCount {
         Optional<Revisions> revisions = keys.revisions();
         Subtree subtree;
         try {
-            subtree = Subtree.read(keys, directory, revisions.isPresent() ? undoable : V2Destination.COUNTED, _ -> {})
-                    .withDirectories(directory);
+            subtree = Subtree.read(keys, directory, revisions.isPresent() ? undoable : V2Destination.COUNTED, _ -> {});
         } catch (TooLargeException tooLarge) {
             return revisions.isPresent()
                     ? new Exact(Math.toIntExact(revisions.get().count(directory)), 0, false)
@@ -66,14 +64,14 @@ public sealed interface DeleteCount {
         if (unreadable.isPresent()) {
             return new PartlyUnreadable(directory, unreadable.get());
         }
-        List<KeyNode> unchanged = subtree.nodes().stream()
-                .filter(node -> node.modRevision() <= maxRevision)
-                .toList();
+        long unchanged = subtree.keys().stream()
+                .filter(key -> key.modRevision() <= maxRevision)
+                .count();
         return new Exact(
-                new Subtree(unchanged).keyCount(),
-                subtree.directoryCount() - 1,
+                (int) unchanged,
+                Math.max(0, subtree.prefixCount(directory) - 1),
                 revisions.isPresent()
-                        || (subtree.nodes().size() <= undoable.maxNodes()
+                        || (subtree.size(directory) <= undoable.maxNodes()
                                 && subtree.valueBytes() <= undoable.maxValueBytes()));
     }
 }

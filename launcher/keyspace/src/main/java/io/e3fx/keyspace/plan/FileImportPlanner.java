@@ -68,7 +68,7 @@ public final class FileImportPlanner {
             if (count > limits.maxFiles() || bytes > limits.planned().maxValueBytes()) {
                 throw new TooLargeException(count);
             }
-            sources.add(new Subtree(nodes));
+            sources.add(Subtree.of(nodes));
         }
         return new WantedEntries(sources, omitted);
     }

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
@@ -10,22 +11,25 @@ import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.v2.NodeWrites;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The puts and deletes of one operation, for its preview, its confirmation and its {@link PlanRun}. Immutable.
  *
- * @param tree the keys to put; a move deletes each source together with its put
+ * @param sources what a transfer has read, for its preview; empty for other plans
+ * @param puts the keys to put; a move deletes each source together with its put
+ * @param directories those that the source or the destination stores; empty from v3 to v3
  * @param deletes the guarded deletes of keys and prefixes that follow the puts
  * @param deleteCount absent until the plan is {@linkplain #counted counted}
  * @param readAt when the sources were read, for computing remaining TTLs
@@ -33,7 +37,9 @@ import java.util.stream.Stream;
  */
 public record Plan(
         Transfer.Kind kind,
-        PlanTree tree,
+        List<PlanSource> sources,
+        List<PlanItem> puts,
+        List<PlanItem> directories,
         List<Write> deletes,
         Optional<DeleteCount> deleteCount,
         OnExisting onExisting,
@@ -51,61 +57,55 @@ public record Plan(
     }
 
     public Plan {
+        sources = List.copyOf(sources);
+        puts = List.copyOf(puts);
+        directories = List.copyOf(directories);
         deletes = List.copyOf(deletes);
         liveLeases = Set.copyOf(liveLeases);
     }
 
     /** Creates deleted keys again, unless they exist. */
     public static Plan restoring(List<KeyNode> keys, Instant now) {
-        PlanTree tree = new PlanTree(keys.stream()
+        List<PlanItem> puts = keys.stream()
                 .map(key -> new PlanItem(key, key.key(), TargetState.FREE))
-                .toList());
+                .toList();
+        return of(Transfer.Kind.RESTORE, puts, List.of(), now);
+    }
+
+    public static Plan deleting(List<Write> deletes) {
+        return of(Transfer.Kind.COPY, List.of(), deletes, Instant.EPOCH);
+    }
+
+    private static Plan of(Transfer.Kind kind, List<PlanItem> puts, List<Write> deletes, Instant readAt) {
         return new Plan(
-                Transfer.Kind.RESTORE,
-                tree,
+                kind,
                 List.of(),
+                puts,
+                List.of(),
+                deletes,
                 Optional.empty(),
                 OnExisting.SKIP,
-                now,
+                readAt,
                 Set.of(),
                 Unreadable.NONE);
-    }
-
-    /**
-     * Deletes keys if they are unchanged since they were shown, and directories with their contents.
-     *
-     * @param revision the previewed v3 revision; keys that were written to a directory after it are kept and reported
-     */
-    public static Plan deleting(List<KeyNode> rows, OptionalLong revision) {
-        return new Plan(
-                Transfer.Kind.COPY,
-                new PlanTree(List.of()),
-                deletions(rows, revision),
-                Optional.empty(),
-                OnExisting.SKIP,
-                Instant.EPOCH,
-                Set.of(),
-                Unreadable.NONE);
-    }
-
-    private static List<Write> deletions(List<KeyNode> rows, OptionalLong revision) {
-        return rows.stream().map(row -> PlanTree.deletion(row, revision)).toList();
     }
 
     /** Counts the keys that the deletes would remove, for the confirmation. Blocks. */
     public Plan counted(KeyAccess keys) throws EtcdException, InterruptedException {
         Optional<DeleteCount> count = Optional.of(DeleteCount.of(keys, deletes));
-        return new Plan(kind, tree, deletes, count, onExisting, readAt, liveLeases, unreadable);
+        return new Plan(kind, sources, puts, directories, deletes, count, onExisting, readAt, liveLeases, unreadable);
     }
 
     public Plan with(OnExisting policy) {
-        return new Plan(kind, tree, deletes, deleteCount, policy, readAt, liveLeases, unreadable);
+        return new Plan(kind, sources, puts, directories, deletes, deleteCount, policy, readAt, liveLeases, unreadable);
     }
 
     Plan withUnreadableTargets(List<KeyRange> ranges) {
         return new Plan(
                 kind,
-                tree,
+                sources,
+                puts,
+                directories,
                 deletes,
                 deleteCount,
                 onExisting,
@@ -116,10 +116,16 @@ public record Plan(
 
     /** Creates or overwrites only the given targets, and then deletes the given keys. */
     Plan only(Set<Key> targets, List<KeyNode> deleted) {
+        List<PlanItem> selected = writable(puts, targets);
+        Set<Key> above = selected.stream()
+                .flatMap(item -> item.target().ancestors().stream())
+                .collect(Collectors.toSet());
         return new Plan(
                 kind,
-                tree.only(targets),
-                deletions(deleted, OptionalLong.empty()),
+                List.of(),
+                selected,
+                writable(directories, above),
+                deleted.stream().map(NodeWrites::delete).toList(),
                 Optional.empty(),
                 OnExisting.OVERWRITE,
                 readAt,
@@ -127,13 +133,25 @@ public record Plan(
                 unreadable);
     }
 
-    /** The rows of the preview: the puts and their directories. */
-    public List<PlanItem> items() {
-        return tree.rows();
+    private static List<PlanItem> writable(List<PlanItem> items, Set<Key> targets) {
+        return items.stream()
+                .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))
+                .toList();
     }
 
-    public List<PlanItem> puts() {
-        return tree.keys();
+    /** The keys of the destination that are neither a target nor in the way of a directory. */
+    List<KeyNode> unlisted(Subtree destination) {
+        Set<Bytes> listed = Stream.concat(
+                        puts.stream(), directories.stream().filter(item -> item.place() == TargetState.BLOCKED))
+                .map(item -> item.target().bytes())
+                .collect(Collectors.toSet());
+        return destination.keys().stream()
+                .filter(key -> !listed.contains(key.key().bytes()))
+                .toList();
+    }
+
+    public boolean hasTargets() {
+        return !puts.isEmpty() || !directories.isEmpty();
     }
 
     /** Whether an existing key prevents the whole plan. */
@@ -162,15 +180,15 @@ public record Plan(
         return switch (kind) {
             case MOVE, COPY, RESTORE -> 0;
             case IMPORT, FROM_SNAPSHOT ->
-                (int) writtenLeases(tree)
+                (int) writtenLeases(puts)
                         .filter(lease -> !liveLeases.contains(lease))
                         .count();
         };
     }
 
     /** The lease of each key that has one and would be written. */
-    static Stream<Long> writtenLeases(PlanTree tree) {
-        return tree.keys().stream()
+    static Stream<Long> writtenLeases(List<PlanItem> puts) {
+        return puts.stream()
                 .filter(item -> item.place() == TargetState.FREE || item.place() == TargetState.TAKEN)
                 .map(item -> item.source().lease())
                 .filter(lease -> lease != 0);
@@ -188,40 +206,40 @@ public record Plan(
     }
 
     public int keyCount() {
-        return puts().size();
+        return puts.size();
     }
 
-    public int directoryCount() {
-        return tree.directories().size();
-    }
-
-    /** Counts the rows of the preview whose target is in this state. */
+    /** Counts the keys and stored directories whose target is in this state. */
     public int count(TargetState place) {
-        return (int) items().stream().filter(item -> item.place() == place).count();
+        return (int) Stream.concat(puts.stream(), directories.stream())
+                .filter(item -> item.place() == place)
+                .count();
     }
 
     private int countPuts(Predicate<PlanItem> filter) {
-        return (int) puts().stream().filter(filter).count();
+        return (int) puts.stream().filter(filter).count();
     }
 
     public long valueBytes() {
-        return items().stream()
+        return puts.stream()
                 .mapToLong(item -> Subtree.valueBytes(item.source()))
                 .sum();
     }
 
     /** Returns the keys whose values may have lost non-UTF-8 bytes. */
     public List<Key> corrupt() {
-        return items().stream()
+        return puts.stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
                 .map(KeyNode::key)
                 .toList();
     }
 
-    /** Whether the plan has one item, no conflict and no warning, and so needs no preview. */
+    /** Whether the plan has one item with no prefix above it, no conflict and no warning, and so needs no preview. */
     public boolean isPlain() {
-        return items().size() == 1
+        return puts.size() + directories.size() == 1
+                && (puts.isEmpty()
+                        || sources.stream().allMatch(source -> source.subtree().prefixCount(source.top()) == 0))
                 && count(TargetState.FREE) == 1
                 && corrupt().isEmpty()
                 && unreadable.files().isEmpty()

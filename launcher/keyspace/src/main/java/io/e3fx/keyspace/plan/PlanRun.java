@@ -59,7 +59,7 @@ public final class PlanRun implements Job {
         if (plan.isStopped()) {
             task.stop();
         }
-        if (!plan.items().isEmpty()) {
+        if (plan.hasTargets()) {
             put(task);
         }
         if (!plan.deletes().isEmpty() && task.report().end() == TaskReport.End.COMPLETE) {
@@ -92,8 +92,7 @@ public final class PlanRun implements Job {
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
-        List<Step> steps =
-                new ArrayList<>(destination.directorySteps(plan.tree().directories(), puts, task::skip));
+        List<Step> steps = new ArrayList<>(destination.directorySteps(plan.directories(), puts, task::skip));
         for (PlanItem item : sent) {
             KeyNode source = item.source();
             Guard guard = vacated.contains(item.target().bytes())
@@ -221,7 +220,7 @@ public final class PlanRun implements Job {
     private List<KeyNode> currentKeys(Key path, MutationTask task) {
         try {
             List<KeyNode> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
-                    .nodes();
+                    .keys();
             if (current.isEmpty()) {
                 task.fail(changed(KeyNode.directory(path)));
             }

@@ -13,7 +13,7 @@ import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.FlatDestination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
@@ -91,7 +91,7 @@ public final class Planner {
             } catch (TooLargeException tooLarge) {
                 throw new TooLargeException(before + tooLarge.count());
             }
-            nodes += sources.getLast().nodes().size();
+            nodes += sources.getLast().size(route.source());
             bytes += sources.getLast().valueBytes();
             bounds.check(nodes, bytes);
         }
@@ -106,35 +106,43 @@ public final class Planner {
     private Plan plan(Transfer transfer, WantedEntries wanted, Instant readAt)
             throws EtcdException, InterruptedException {
         List<Subtree> sources = wanted.sources();
-        List<PlanItem> rows = new ArrayList<>();
+        List<PlanSource> routed = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             Transfer.Route route = transfer.routes().get(i);
-            sources.get(i)
-                    .nodes()
-                    .forEach(node -> rows.add(new PlanItem(node, route.place(node.key()), TargetState.FREE)));
+            routed.add(new PlanSource(sources.get(i), route.source(), route.target()));
         }
-        Destination.Targets targets = destination(keys)
-                .read(transfer.routes().stream().map(Transfer.Route::target).toList(), new PlanTree(rows));
+        Destination.Targets targets = destination(keys).read(routed);
         Set<Bytes> written = new HashSet<>();
-        PlanTree tree = targets.tree().mapKeys(item -> {
-            if (item.place() != TargetState.BLOCKED
-                    && !written.add(item.target().bytes())) {
-                return item.blocked(Blocked.Reason.DUPLICATE);
-            }
-            return item.existing()
-                            .filter(current -> isCopied(item.source(), current, transfer.kind()))
-                            .isPresent()
-                    ? new PlanItem(item.source(), item.target(), TargetState.SAME)
-                    : item;
-        });
+        List<PlanItem> puts = targets.puts().stream()
+                .map(item -> {
+                    if (item.place() != TargetState.BLOCKED
+                            && !written.add(item.target().bytes())) {
+                        return item.blocked(Blocked.Reason.DUPLICATE);
+                    }
+                    return item.existing()
+                                    .filter(current -> isCopied(item.source(), current, transfer.kind()))
+                                    .isPresent()
+                            ? new PlanItem(item.source(), item.target(), TargetState.SAME)
+                            : item;
+                })
+                .toList();
         Plan.Unreadable unreadable = new Plan.Unreadable(
                 sources.stream().flatMap(source -> source.unreadable().stream()).toList(),
                 targets.unreadable(),
                 sources.stream().anyMatch(Subtree::omitsHiddenKeys),
                 wanted.skippedFiles());
-        Set<Long> leases = transfer.kind() == Transfer.Kind.FROM_SNAPSHOT ? liveLeases(tree) : Set.of();
+        Set<Long> leases = transfer.kind() == Transfer.Kind.FROM_SNAPSHOT ? liveLeases(puts) : Set.of();
         return new Plan(
-                transfer.kind(), tree, List.of(), Optional.empty(), OnExisting.SKIP, readAt, leases, unreadable);
+                transfer.kind(),
+                routed,
+                puts,
+                targets.directories(),
+                List.of(),
+                Optional.empty(),
+                OnExisting.SKIP,
+                readAt,
+                leases,
+                unreadable);
     }
 
     private static boolean isCopied(KeyNode source, KeyNode target, Transfer.Kind kind) {
@@ -143,10 +151,10 @@ public final class Planner {
                 && ((!source.expires() && !target.expires()) || Plan.sharesLease(source, target, kind));
     }
 
-    private Set<Long> liveLeases(PlanTree tree) throws EtcdException, InterruptedException {
+    private Set<Long> liveLeases(List<PlanItem> puts) throws EtcdException, InterruptedException {
         Optional<Revisions> revisions = keys.revisions();
         Set<Long> live = new HashSet<>();
-        for (long lease : Plan.writtenLeases(tree).distinct().toList()) {
+        for (long lease : Plan.writtenLeases(puts).distinct().toList()) {
             if (revisions.isPresent() && revisions.get().hasLease(lease)) {
                 live.add(lease);
             }
@@ -201,7 +209,7 @@ public final class Planner {
         }
         try {
             Subtree current = read(keys, transfer.routes().getFirst().target(), bounds, _ -> {});
-            List<KeyNode> extra = plan.tree().unlisted(current);
+            List<KeyNode> extra = plan.unlisted(current);
             return new Differences(
                     plan.withUnreadableTargets(current.unreadable()),
                     extra.stream().filter(node -> !mayOmit.test(node.key())).toList(),
@@ -217,8 +225,8 @@ public final class Planner {
 
     private static Subtree read(KeyAccess source, Key top, Subtree.Bounds bounds, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        Subtree tree = Subtree.read(source, top, bounds, progress).withDirectories(top);
-        bounds.check(tree.nodes().size(), tree.valueBytes());
+        Subtree tree = Subtree.read(source, top, bounds, progress);
+        bounds.check(tree.size(top), tree.valueBytes());
         return tree;
     }
 }

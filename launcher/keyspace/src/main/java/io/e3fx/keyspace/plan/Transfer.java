@@ -26,11 +26,6 @@ public record Transfer(Kind kind, List<Route> routes) {
     /** A source key or subtree, and its new path. */
     public record Route(Key source, Key target) {
 
-        /** Maps a key at or below the source to its target path. */
-        Key place(Key key) {
-            return key.moved(source, target);
-        }
-
         /** Whether a key at or below the target may be the copy of a key in these ranges of the source. */
         public boolean mayComeFrom(Key key, List<KeyRange> ranges) {
             Key origin = key.moved(/* source= */ target, /* target= */ source);

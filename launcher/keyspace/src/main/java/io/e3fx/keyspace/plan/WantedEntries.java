@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The sources of a transfer. Immutable.
  *
- * @param sources one subtree per route, with directories before their contents
+ * @param sources one subtree per route
  * @param skippedFiles the local files that have no entry
  */
 public record WantedEntries(List<Subtree> sources, List<String> skippedFiles) {

@@ -8,6 +8,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.v2.DirectoryCapture;
+import io.e3fx.keyspace.v2.DirectoryChange;
 import io.e3fx.keyspace.v2.NodeWrites;
 import java.time.Instant;
 import java.util.List;
@@ -49,22 +50,26 @@ public record Change(
             }
             return type == Event.Type.DELETE ? Kind.DIRECTORY_DELETED : Kind.VALUE_CHANGED;
         }
-        if (after.isEmpty()) {
-            return before.get().isDirectory() ? Kind.DIRECTORY_DELETED : Kind.KEY_DELETED;
-        }
-        boolean isDirectory = after.get().isDirectory();
-        if (before.isEmpty() || before.get().isDirectory() != isDirectory) {
-            return isDirectory ? Kind.DIRECTORY_CREATED : Kind.KEY_CREATED;
-        }
-        return isDirectory || before.get().value().equals(after.get().value()) ? Kind.TTL_CHANGED : Kind.VALUE_CHANGED;
+        return switch (DirectoryChange.of(before, after)) {
+            case CREATED, REPLACED_KEY -> Kind.DIRECTORY_CREATED;
+            case UPDATED -> Kind.TTL_CHANGED;
+            case DELETED -> Kind.DIRECTORY_DELETED;
+            case REPLACED_BY_KEY -> Kind.KEY_CREATED;
+            case NONE -> {
+                if (before.isEmpty() || after.isEmpty()) {
+                    yield after.isEmpty() ? Kind.KEY_DELETED : Kind.KEY_CREATED;
+                }
+                yield before.get().value().equals(after.get().value()) ? Kind.TTL_CHANGED : Kind.VALUE_CHANGED;
+            }
+        };
     }
 
     /** Creates a change from the response to a write. */
     static Change of(Event event, Instant at) {
         boolean isRemoval = event.isDelete();
         boolean isOtherKind = !isRemoval
-                && event.prevNode().isPresent()
-                && event.prevNode().get().isDirectory() != event.node().isDirectory();
+                && DirectoryChange.of(event.prevNode(), Optional.of(event.node()))
+                        .isReplacement();
         return new Change(
                 at,
                 event.type(),
@@ -122,7 +127,7 @@ public record Change(
 
     /** How a confirmation counts the undo or redo. */
     KeyTally.Effect effect(Journal.Direction direction) {
-        if (before.or(this::after).filter(KeyNode::isDirectory).isPresent()) {
+        if (DirectoryChange.of(before, after) != DirectoryChange.NONE) {
             return KeyTally.Effect.DIRECTORY;
         }
         if (before.isPresent() && after.isPresent()) {

@@ -27,7 +27,9 @@ public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> reje
     public static DirectoryCapture read(KeyAccess keys, Key directory, Subtree.Bounds bounds) {
         try {
             return new DirectoryCapture(
-                    Subtree.read(keys, directory, bounds, _ -> {}).nodes().reversed(), Optional.empty());
+                    DirectoryTree.of(Subtree.read(keys, directory, bounds, _ -> {}), directory)
+                            .reversed(),
+                    Optional.empty());
         } catch (TooLargeException _) {
             return new DirectoryCapture(List.of(), Optional.of(UndoRejection.TOO_LARGE));
         } catch (EtcdException _) {

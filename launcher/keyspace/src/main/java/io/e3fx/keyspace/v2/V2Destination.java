@@ -16,7 +16,7 @@ import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanTree;
+import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.ArrayDeque;
@@ -39,32 +39,41 @@ public record V2Destination(KeyAccess keys) implements Destination {
     public static final Subtree.Bounds COUNTED = new Subtree.Bounds(100_001, 256L << 20);
 
     @Override
-    public Targets read(List<Key> tops, PlanTree wanted) throws EtcdException, InterruptedException {
-        PlanTree tree = withoutMarkers(wanted);
-        Map<Key, KeyNode> existing = existing(tops, tree);
+    public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
+        List<PlanItem> puts = sources.stream()
+                .flatMap(PlanSource::puts)
+                .filter(item -> !item.source().isDirectoryMarker())
+                .toList();
+        List<PlanItem> directories =
+                sources.stream().flatMap(V2Destination::directories).toList();
+        Map<Key, KeyNode> existing = existing(
+                sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
         return new Targets(
-                new PlanTree(
-                        tree.rows().stream().map(item -> placed(item, existing)).toList()),
+                puts.stream().map(item -> placed(item, existing)).toList(),
+                directories.stream().map(item -> placed(item, existing)).toList(),
                 List.of());
     }
 
-    /** v2 has real directories in place of the keys that mark them. */
-    private static PlanTree withoutMarkers(PlanTree tree) {
-        return new PlanTree(tree.rows().stream()
-                .filter(item -> !(item.source().isDirectoryMarker()
-                        && item.source().key().isOwn()))
-                .map(item -> item.source().isDirectoryMarker()
-                        ? new PlanItem(KeyNode.directory(item.source().key()), item.target(), TargetState.FREE)
-                        : item)
-                .toList());
+    /** v2 has real directories in place of prefixes and of the keys that mark them. Its root always exists. */
+    private static Stream<PlanItem> directories(PlanSource source) {
+        return DirectoryTree.of(source.subtree(), source.top()).stream()
+                .map(node -> node.isDirectoryMarker() && !node.key().isOwn() ? KeyNode.directory(node.key()) : node)
+                .filter(KeyNode::isDirectory)
+                .map(source::item)
+                .filter(item -> !item.target().isRoot());
+    }
+
+    private static Set<Key> targets(Stream<PlanItem> items) {
+        return items.map(PlanItem::target).collect(Collectors.toSet());
     }
 
     /** Reads the targets that exist, and keys above them. */
-    private Map<Key, KeyNode> existing(List<Key> tops, PlanTree tree) throws EtcdException, InterruptedException {
-        Set<Key> targets = tree.rows().stream().map(PlanItem::target).collect(Collectors.toSet());
-        Set<Key> directories = tree.directories().stream().map(PlanItem::target).collect(Collectors.toSet());
-        Deque<Key> unread =
-                new ArrayDeque<>(tops.stream().filter(V2Names::isValid).toList());
+    private Map<Key, KeyNode> existing(List<PlanSource> sources, Set<Key> targets, Set<Key> directories)
+            throws EtcdException, InterruptedException {
+        Deque<Key> unread = new ArrayDeque<>(sources.stream()
+                .map(PlanSource::target)
+                .filter(V2Names::isValid)
+                .toList());
         Map<Key, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
             Wanted inside = new Wanted(targets);
@@ -122,7 +131,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     @Override
     public int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException {
-        return Subtree.read(keys, path, COUNTED, progress).keyCount();
+        return Subtree.read(keys, path, COUNTED, progress).keys().size();
     }
 
     @Override

@@ -1,0 +1,44 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.v2.DirectoryTree;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Converts between plans and the rows of a tree, where a directory stands for a prefix. Stateless. */
+public final class PlanRows {
+    private PlanRows() {}
+
+    /** The preview of a transfer: its keys and their directories, each before its contents. */
+    public static List<PlanItem> of(Plan plan) {
+        Map<Key, PlanItem> planned = new HashMap<>();
+        Stream.concat(plan.directories().stream(), plan.puts().stream())
+                .forEach(item -> planned.put(item.source().key(), item));
+        return plan.sources().stream()
+                .flatMap(source -> DirectoryTree.of(source.subtree(), source.top()).stream()
+                        .filter(node -> node.isDirectory() || planned.containsKey(node.key()))
+                        .map(node -> planned.getOrDefault(node.key(), source.item(node))))
+                .toList();
+    }
+
+    /**
+     * Deletes keys if they are unchanged since they were shown, and directories with their contents.
+     *
+     * @param revision the previewed v3 revision; keys that were written to a directory after it are kept and reported
+     */
+    public static Plan deleting(List<KeyNode> rows, OptionalLong revision) {
+        return Plan.deleting(rows.stream()
+                .<Write>map(row -> row.isDirectory()
+                        ? new Write.DeletePrefix(row.key(), revision)
+                        : new Write.Delete(row.key(), Guard.modRevision(row.modRevision())))
+                .toList());
+    }
+}

@@ -1,0 +1,29 @@
+package io.e3fx.keyspace.v2;
+
+import io.e3fx.client.kv.KeyNode;
+import java.util.Optional;
+
+/** What a write did to a v2 directory. */
+public enum DirectoryChange {
+    NONE,
+    CREATED,
+    UPDATED,
+    DELETED,
+    REPLACED_KEY,
+    REPLACED_BY_KEY;
+
+    public static DirectoryChange of(Optional<KeyNode> before, Optional<KeyNode> after) {
+        if (before.filter(KeyNode::isDirectory).isPresent()) {
+            return after.map(node -> node.isDirectory() ? UPDATED : REPLACED_BY_KEY)
+                    .orElse(DELETED);
+        }
+        if (after.filter(KeyNode::isDirectory).isPresent()) {
+            return before.isPresent() ? REPLACED_KEY : CREATED;
+        }
+        return NONE;
+    }
+
+    public boolean isReplacement() {
+        return this == REPLACED_KEY || this == REPLACED_BY_KEY;
+    }
+}

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -138,21 +139,28 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     private void startAfter(String name, Duration delay) {
-        NodeProcess process = cluster.member(name);
+        // Rejects an unknown member now, while the caller can still be notified.
+        var _ = cluster.member(name);
         Thread timer = Thread.ofVirtual().name("delayed-start").unstarted(() -> {
             try {
                 if (!awaitDown(delay) && delayedStarts.remove(name, Thread.currentThread())) {
-                    process.start();
+                    var _ = start(List.of(name));
                 }
-            } catch (ClusterException | InterruptedException _) {
-                // The cluster was closed.
+            } catch (ClusterException e) {
+                // A failed process has already emitted its own event.
+                cluster.changes().reportIfUnfinished(name, e);
+            } catch (NoSuchElementException | InterruptedException _) {
+                // The member was removed, or the cluster was closed.
             }
         });
         delayedStarts.put(name, timer);
         timer.start();
     }
 
-    /** Starts members. Those with a pending membership change come last, because completing it requires a quorum. */
+    /**
+     * Starts members and completes their pending membership changes. Completing a change requires a quorum, so such a
+     * member comes last unless there is no quorum without it.
+     */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();
         List<NodeProcess> started = new ArrayList<>();
@@ -162,6 +170,13 @@ final class CommandHandler implements ClusterCommand.Receiver {
             if (cluster.changes().isUnfinished(name)) {
                 unfinished.add(name);
             } else {
+                process.start();
+                started.add(process);
+            }
+        }
+        for (String name : unfinished) {
+            NodeProcess process = cluster.member(name);
+            if (!cluster.quorum().hasMajority() && cluster.changes().mayRun(process.member())) {
                 process.start();
                 started.add(process);
             }

@@ -74,10 +74,17 @@ final class MemberChanges {
                 try {
                     finish(entry.name());
                 } catch (ClusterException e) {
-                    cluster.emit(new ClusterEvent.ChangeUnfinished(entry.name(), problem(entry, e)));
+                    reportIfUnfinished(entry.name(), e);
                 }
             }
         }
+    }
+
+    /** Emits an event if the failure left the member's change incomplete. */
+    void reportIfUnfinished(String name, ClusterException failure) {
+        cluster.record().members().stream()
+                .filter(entry -> entry.name().equals(name) && entry.unfinished().isPresent())
+                .forEach(entry -> cluster.emit(new ClusterEvent.ChangeUnfinished(name, problem(entry, failure))));
     }
 
     private static String problem(Entry entry, ClusterException e) {

@@ -12,7 +12,7 @@ public sealed interface ClusterCommand {
     @FunctionalInterface
     interface Receiver {
         /** Blocks until the command has completed. The result and the exception's message are sentences for the user. */
-        String executeCommand(ClusterCommand order) throws ClusterException, InterruptedException;
+        String executeCommand(ClusterCommand command) throws ClusterException, InterruptedException;
     }
 
     /**
@@ -29,7 +29,7 @@ public sealed interface ClusterCommand {
         }
     }
 
-    /** Starts a member after a delay, unless a {@link Start} names it first or the owner exits. Returns at once. */
+    /** Runs a {@link Start} after a delay, unless another one names the member first or the owner exits. Returns at once. */
     record StartAfter(String member, Duration delay) implements ClusterCommand {}
 
     /** Stops a member gracefully, and kills it after a timeout. */

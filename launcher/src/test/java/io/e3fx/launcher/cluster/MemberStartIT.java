@@ -1,0 +1,93 @@
+package io.e3fx.launcher.cluster;
+
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterRecord.Entry;
+import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
+import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the command behind a member's Start button, on a member whose addition was interrupted. */
+@Timeout(300)
+class MemberStartIT {
+
+    private static final ClusterCommand START = new ClusterCommand.StartAfter("etcd2", Duration.ZERO);
+
+    private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
+    private LocalCluster cluster;
+    private Entry joining;
+
+    @BeforeEach
+    void openCluster(@TempDir Path temporary) throws Exception {
+        cluster = LocalCluster.open(
+                ClusterFixture.prepare(temporary.resolve("default"), 1), NodeRuntime.find(), events::add);
+        List<Integer> ports = ClusterFixture.freePorts(2);
+        joining = new Entry(
+                "etcd2",
+                new MemberPorts(ports.get(0), ports.get(1)),
+                Origin.JOINED,
+                Optional.of(new Unfinished.Joining()));
+    }
+
+    @AfterEach
+    void stopCluster() {
+        cluster.close();
+    }
+
+    @Test
+    void completesInterruptedAddition() throws Exception {
+        cluster.start();
+        cluster.awaitReady(TIMEOUT);
+
+        // Interrupted before the member was added to the cluster.
+        cluster.put(joining);
+        assertStartCompletesChange();
+
+        // Interrupted after it joined, so there is no quorum without it.
+        cluster.member("etcd2").stop(TIMEOUT);
+        cluster.updateEntry(joining);
+        assertStartCompletesChange();
+    }
+
+    @Test
+    void reportsChangeThatCannotBeCompleted() throws Exception {
+        cluster.put(joining);
+
+        startAndAwaitOutcome();
+
+        assertThat(events).hasAtLeastOneElementOfType(ClusterEvent.ChangeUnfinished.class);
+        assertThat(cluster.status("etcd2")).isEqualTo(new ProcessState.Stopped());
+    }
+
+    private void assertStartCompletesChange() throws Exception {
+        startAndAwaitOutcome();
+        assertThat(cluster.record().unfinished()).as("after %s", events).isEmpty();
+        assertThat(cluster.status("etcd2")).isInstanceOf(ProcessState.Running.class);
+    }
+
+    private void startAndAwaitOutcome() throws Exception {
+        cluster.orders().executeCommand(START);
+        ClusterFixture.await(
+                "the start succeeds or fails",
+                TIMEOUT,
+                () -> cluster.record().unfinished().isEmpty()
+                        || events.stream()
+                                .anyMatch(event -> event instanceof ClusterEvent.Died
+                                        || event instanceof ClusterEvent.ChangeUnfinished));
+    }
+}

@@ -111,11 +111,18 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<String> setLifetime(Lifetime lifetime) {
-        return ifOpen(
+        Optional<LocalCluster> open = current();
+        try {
+            if (open.isPresent()) {
                 switch (lifetime) {
-                    case DETACHED -> LocalCluster::keepRunning;
-                    case STOPS_WITH_APP -> LocalCluster::endWithOwner;
-                });
+                    case DETACHED -> open.get().keepRunning();
+                    case STOPS_WITH_APP -> open.get().endWithOwner();
+                }
+            }
+            return Optional.empty();
+        } catch (ClusterException failure) {
+            return Optional.of(texts.message(failure));
+        }
     }
 
     @Override
@@ -134,11 +141,13 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public void awaitDown() {
-        var _ = ifOpen(LocalCluster::awaitDown);
-    }
-
-    private Optional<String> ifOpen(ClusterChange<LocalCluster> change) {
-        return current().flatMap(open -> change.attempt(open, texts));
+        current().ifPresent(open -> {
+            try {
+                open.awaitDown();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     @Override
@@ -212,7 +221,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
                         .isPresent()) {
                     new MemberAdmin(member, FAULT_LIMITS)
                             .faults().stream()
-                                    .flatMap(create -> create.faults().stream())
+                                    .flatMap(reported -> reported.faults().stream())
                                     .forEach(fault -> faults.add(LocalFaults.of(member.name(), fault, Instant.now())));
                 }
             }
@@ -239,9 +248,9 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     }
 
     private synchronized Optional<LocalCluster> takeCluster() {
-        Optional<LocalCluster> takeCluster = current();
+        Optional<LocalCluster> taken = current();
         cluster = null;
-        return takeCluster;
+        return taken;
     }
 
     private synchronized LocalCluster opened(ClusterSpec spec, Consumer<ClusterEvent> events)

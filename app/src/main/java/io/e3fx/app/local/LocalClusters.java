@@ -166,8 +166,24 @@ public final class LocalClusters implements AutoCloseable {
         change(known -> known.setMemory(memory), cluster, done);
     }
 
-    private void change(ClusterChange<KnownCluster> change, Known cluster, Consumer<Optional<String>> done) {
-        background.run(() -> change.attempt(new KnownCluster(cluster.folder()), texts), problem -> {
+    @FunctionalInterface
+    private interface Change {
+        void apply(KnownCluster cluster) throws ClusterException, InterruptedException;
+    }
+
+    private Optional<String> attempt(Change change, Known cluster) {
+        try {
+            change.apply(new KnownCluster(cluster.folder()));
+        } catch (ClusterException failure) {
+            return Optional.of(texts.message(failure));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    private void change(Change change, Known cluster, Consumer<Optional<String>> done) {
+        background.run(() -> attempt(change, cluster), problem -> {
             refresh();
             done.accept(problem);
         });

@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -60,6 +61,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     private final ReadOnlyBooleanWrapper keptRunning = new ReadOnlyBooleanWrapper();
     private final Set<String> stopping = new HashSet<>();
     private final LocalFaults faults;
+    private Optional<String> unreportedChange = Optional.empty();
     private int runningCommands;
     private boolean isStopped;
     private boolean isPolling;
@@ -141,6 +143,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         }
         phase.set(Phase.STARTING);
         isStopped = false;
+        unreportedChange = Optional.empty();
         failure.set(Optional.empty());
         progress.set(StartProgress.initial());
         background.run(() -> control.start(spec, this::prepared, events::add), outcome -> started(outcome, ready));
@@ -276,8 +279,19 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     private void submit(ClusterCommand command, Consumer<Optional<String>> done) {
-        ClusterChange<ClusterCommand.Receiver> change = receiver -> receiver.executeCommand(command);
-        background.run(() -> control.commandReceiver().flatMap(receiver -> change.attempt(receiver, texts)), done);
+        background.run(() -> control.commandReceiver().flatMap(receiver -> attempt(receiver, command)), done);
+    }
+
+    /** Blocks, and returns the error message if the command failed. */
+    private Optional<String> attempt(ClusterCommand.Receiver receiver, ClusterCommand command) {
+        try {
+            var _ = receiver.executeCommand(command);
+        } catch (ClusterException e) {
+            return Optional.of(texts.message(e));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
     }
 
     /** The log of a member; empty if there is no such member. Blocks, so do not call it on the FX thread. */
@@ -287,6 +301,11 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     private void report(Optional<String> problem) {
         failure.set(problem.map(message -> new Failure(message, List.of())));
+    }
+
+    private void reportHealth() {
+        report(control.failureMessage().or(() -> unreportedChange));
+        unreportedChange = Optional.empty();
     }
 
     private void prepared(List<MemberLayout> members) {
@@ -306,13 +325,16 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         StartProgress next = progress.get();
         for (ClusterEvent event : batch) {
             next = next.after(event);
+            if (event instanceof ClusterEvent.ChangeUnfinished(String member, String problem)) {
+                unreportedChange = Optional.of(member + ": " + problem);
+            }
         }
         progress.set(next);
         if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::affectsMembership)) {
             endpoints.set(control.endpoints());
         }
         if (phase.get() == Phase.RUNNING && batch.stream().anyMatch(LocalViewModel::affectsHealth)) {
-            report(control.failureMessage());
+            reportHealth();
             refreshAddresses();
         }
     }
@@ -325,6 +347,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     private static boolean affectsHealth(ClusterEvent event) {
         return event instanceof ClusterEvent.Died
+                || event instanceof ClusterEvent.ChangeUnfinished
                 || event instanceof ClusterEvent.Paused
                 || event instanceof ClusterEvent.Ready;
     }
@@ -370,7 +393,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         releaseWhenDown();
         refreshAddresses();
         ready.accept(now.endpoints());
-        report(control.failureMessage());
+        reportHealth();
     }
 
     /** Applies a preference at each start and when it changes. A cluster that was found running keeps its own setting. */

@@ -30,6 +30,7 @@ public final class FakeControl implements ClusterControl {
     volatile Optional<String> problem = Optional.empty();
 
     volatile Lifetime lifetime = Lifetime.STOPS_WITH_APP;
+    volatile Consumer<ClusterEvent> listener = _ -> {};
     private volatile boolean isRunning;
     private final CountDownLatch down = new CountDownLatch(1);
 
@@ -40,6 +41,7 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public Outcome start(ClusterSpec spec, Consumer<List<MemberLayout>> prepared, Consumer<ClusterEvent> events) {
+        listener = events;
         if (failure.isPresent()) {
             return new Outcome.Failed(failure.get(), List.of());
         }

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,6 +151,16 @@ class LocalCardTest {
 
         expect(() -> shows(robot, "the disk is full"));
         assertThat(keep(robot).isSelected()).isFalse();
+    }
+
+    @Test
+    void showsWhyMembershipChangeIsIncomplete(FxRobot robot) throws Exception {
+        robot.clickOn("#start-local");
+        expect(() -> keep(robot).isVisible());
+
+        control.listener.accept(new ClusterEvent.ChangeUnfinished("etcd4", "the cluster rejected the change"));
+
+        expect(() -> shows(robot, "etcd4: the cluster rejected the change"));
     }
 
     private static CheckBox keep(FxRobot robot) {

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -52,7 +53,7 @@ final class MemberCardView extends VBox {
 
     MemberCardView(
             String memberName,
-            Consumer<MemberCommand> run,
+            BiConsumer<MemberCommand, String> run,
             Consumer<String> copyUrl,
             Texts texts,
             InstantSource clock) {
@@ -70,21 +71,24 @@ final class MemberCardView extends VBox {
         start = Nodes.iconButton(
                 Icon.START,
                 texts.get("member.start", memberName),
-                () -> run.accept(MemberCommand.START),
+                () -> run.accept(MemberCommand.START, memberName),
                 Styles.SMALL,
                 Styles.SUCCESS);
         stop = Nodes.iconButton(
-                Icon.STOP, texts.get("member.stop", memberName), () -> run.accept(MemberCommand.STOP), Styles.SMALL);
+                Icon.STOP,
+                texts.get("member.stop", memberName),
+                () -> run.accept(MemberCommand.STOP, memberName),
+                Styles.SMALL);
         kill = Nodes.iconButton(
                 Icon.KILL,
                 texts.get("member.kill", memberName),
-                () -> run.accept(MemberCommand.KILL),
+                () -> run.accept(MemberCommand.KILL, memberName),
                 Styles.SMALL,
                 Styles.DANGER);
         wipe = Nodes.button(
                 Icon.REFRESH,
                 texts.get("member.WIPE"),
-                () -> run.accept(MemberCommand.WIPE),
+                () -> run.accept(MemberCommand.WIPE, memberName),
                 Styles.SMALL,
                 Styles.DANGER);
         wipe.setTooltip(new Tooltip(texts.get("member.WIPE.remark")));
@@ -121,7 +125,7 @@ final class MemberCardView extends VBox {
                 _ -> {
                     // The Heal button disappears, and the focus would move to the next member's Stop button.
                     menu.requestFocus();
-                    run.accept(MemberCommand.HEAL);
+                    run.accept(MemberCommand.HEAL, memberName);
                 },
                 texts);
         getChildren().addAll(head, stats, failure, wipe, faults);

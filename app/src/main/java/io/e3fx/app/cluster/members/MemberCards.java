@@ -22,8 +22,6 @@ public final class MemberCards extends VBox implements AutoCloseable {
     private final MembersViewModel model;
     private final Texts texts;
     private final Scheduler clock;
-    private final Consumer<String> copyUrl;
-    private final MemberCommandRunner runner;
     private final TopologyPane cards;
     private final Button add;
     private final Button stopAll;
@@ -43,14 +41,14 @@ public final class MemberCards extends VBox implements AutoCloseable {
             Texts texts,
             Scheduler clock) {
         this.model = model;
-        this.copyUrl = copyUrl;
         this.texts = texts;
         this.clock = clock;
-        runner = new MemberCommandRunner(model, showLog, texts);
-        cards = new TopologyPane(this::card, runner::heal, texts);
+        MemberCommandRunner runner =
+                new MemberCommandRunner(model, showLog, () -> getScene().getWindow(), texts);
+        cards = new TopologyPane(
+                name -> new MemberCardView(name, runner::run, copyUrl, texts, clock), runner::heal, texts);
         getStyleClass().add("members");
-        add = Nodes.button(
-                Icon.ADD, texts.get("members.add"), () -> runner.add(getScene().getWindow()), Styles.SMALL);
+        add = Nodes.button(Icon.ADD, texts.get("members.add"), runner::add, Styles.SMALL);
         add.setId("add-member");
         stopAll = Nodes.button(Icon.STOP, texts.get("members.stopAll"), runner::stopAll, Styles.SMALL);
         stopAll.setId("stop-all");
@@ -92,10 +90,5 @@ public final class MemberCards extends VBox implements AutoCloseable {
         Nodes.show(add, model.isLocal());
         add.setDisable(model.actions().isBusy());
         add.setText(texts.get(model.actions().isBusy() ? "members.busy" : "members.add"));
-    }
-
-    private MemberCardView card(String name) {
-        return new MemberCardView(
-                name, command -> runner.run(command, name, getScene().getWindow()), copyUrl, texts, clock);
     }
 }

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.stage.Window;
 
 /**
@@ -21,6 +22,7 @@ final class MemberCommandRunner {
 
     private final MembersViewModel model;
     private final Consumer<String> showLog;
+    private final Supplier<Window> window;
     private final Texts texts;
 
     /**
@@ -28,15 +30,16 @@ final class MemberCommandRunner {
      *
      * @param showLog shows the log of the named member
      */
-    MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Texts texts) {
+    MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Supplier<Window> window, Texts texts) {
         this.model = model;
         this.showLog = showLog;
+        this.window = window;
         this.texts = texts;
     }
 
-    void run(MemberCommand command, String member, Window window) {
+    void run(MemberCommand command, String member) {
         switch (command) {
-            // Unlike Order.Start, this does not wait until the member is ready: its card shows the progress.
+            // Unlike ClusterCommand.Start, this does not wait until the member is ready: its card shows the progress.
             case START -> send(new ClusterCommand.StartAfter(member, Duration.ZERO));
             case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
             case STOP -> send(new ClusterCommand.Stop(member));
@@ -49,13 +52,11 @@ final class MemberCommandRunner {
             case LOG -> showLog.accept(member);
             case WIPE ->
                 confirm(
-                        window,
                         prompt("wipeMember", Icon.REFRESH, ConfirmDialog.Tone.DANGER, member),
                         new ClusterCommand.Wipe(member));
             case REMOVE -> {
                 int left = size() - 1;
                 confirm(
-                        window,
                         prompt("removeMember", Icon.DELETE, ConfirmDialog.Tone.DANGER, member, left, majority(left)),
                         new ClusterCommand.Remove(member));
             }
@@ -63,10 +64,9 @@ final class MemberCommandRunner {
     }
 
     /** Adds a member, after a confirmation. */
-    void add(Window window) {
+    void add() {
         int next = size() + 1;
         confirm(
-                window,
                 prompt("addMember", Icon.ADD, ConfirmDialog.Tone.NEUTRAL, next, majority(next)),
                 new ClusterCommand.Add(Optional.empty()));
     }
@@ -80,8 +80,8 @@ final class MemberCommandRunner {
         model.refresh();
     }
 
-    private void send(ClusterCommand confirmed) {
-        model.actions().execute(confirmed);
+    private void send(ClusterCommand command) {
+        model.actions().execute(command);
         model.refresh();
     }
 
@@ -103,8 +103,8 @@ final class MemberCommandRunner {
     }
 
     /** The dialog closes without waiting: the cards show the progress, and the main window reports any error. */
-    private void confirm(Window window, ConfirmDialog.Prompt prompt, ClusterCommand confirmed) {
-        new ConfirmDialog(window, prompt, texts, done -> {
+    private void confirm(ConfirmDialog.Prompt prompt, ClusterCommand confirmed) {
+        new ConfirmDialog(window.get(), prompt, texts, done -> {
                     done.accept(Optional.empty());
                     send(confirmed);
                 })

@@ -7,7 +7,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import javafx.geometry.Side;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -19,7 +19,7 @@ import javafx.scene.layout.VBox;
 final class MemberMenu extends MenuButton {
 
     private final String member;
-    private final Consumer<MemberCommand> run;
+    private final BiConsumer<MemberCommand, String> run;
     private final Texts texts;
     private List<MemberCommand> possible = List.of();
 
@@ -28,7 +28,7 @@ final class MemberMenu extends MenuButton {
      *
      * @param run runs the selected command
      */
-    MemberMenu(String member, Consumer<MemberCommand> run, Texts texts) {
+    MemberMenu(String member, BiConsumer<MemberCommand, String> run, Texts texts) {
         super("", new IconView(Icon.MORE));
         this.member = member;
         this.run = run;
@@ -62,7 +62,7 @@ final class MemberMenu extends MenuButton {
         words.setAccessibleText(title + ". " + note);
         MenuItem item = new MenuItem("", words);
         item.setId(command + "-" + member);
-        item.setOnAction(_ -> run.accept(command));
+        item.setOnAction(_ -> run.accept(command, member));
         return item;
     }
 }

@@ -32,15 +32,13 @@ public final class MemberPaletteTool implements Tool {
         MemberCommandRunner runner = new MemberCommandRunner(
                 members,
                 selectLog.andThen(_ -> panes.open("logs")),
+                page.host()::window,
                 page.context().texts());
         commands.offer(() -> members.cardsProperty().get().stream()
                 .flatMap(card -> actions(card, runner))
                 .toList());
         commands.offer(() -> members.isLocal() && !members.actions().isBusy()
-                ? List.of(new PaletteAction(
-                        page.text("palette.member"),
-                        page.text("palette.addMember"),
-                        () -> runner.add(page.host().window())))
+                ? List.of(new PaletteAction(page.text("palette.member"), page.text("palette.addMember"), runner::add))
                 : List.of());
     }
 
@@ -53,6 +51,6 @@ public final class MemberPaletteTool implements Tool {
                 .map(command -> new PaletteAction(
                         page.text("palette.member"),
                         page.text("palette.memberAction", page.text("member." + command), name),
-                        () -> runner.run(command, name, page.host().window())));
+                        () -> runner.run(command, name)));
     }
 }

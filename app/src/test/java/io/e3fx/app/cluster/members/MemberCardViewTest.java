@@ -30,7 +30,7 @@ class MemberCardViewTest {
     @Start
     void start(Stage shared) {
         Texts texts = Texts.load();
-        card = new MemberCardView("etcd1", _ -> {}, _ -> {}, texts, InstantSource.system());
+        card = new MemberCardView("etcd1", (_, _) -> {}, _ -> {}, texts, InstantSource.system());
         stage = new Stage();
         stage.setScene(new Scene(card, 400, 200));
         stage.show();

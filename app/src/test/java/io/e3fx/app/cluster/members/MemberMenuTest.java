@@ -30,7 +30,7 @@ class MemberMenuTest {
     @Start
     void start(Stage shared) {
         Stage stage = new Stage();
-        menu = new MemberMenu("etcd1", _ -> {}, Texts.load());
+        menu = new MemberMenu("etcd1", (_, _) -> {}, Texts.load());
         stage.setScene(new Scene(menu));
         stage.show();
     }

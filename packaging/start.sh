@@ -36,12 +36,12 @@ window() {
         -XX:+UseG1GC -XX:MaxGCPauseMillis=50 "$@"
 }
 
-# Makes the window's cache, without a display.
-rehearse() {
+# Creates the app's AOT cache, without a display.
+train_app_cache() {
     scratch=$(mktemp -d) || return
     status=0
     (window "-XX:AOTCacheOutput=$lib/app/window.aot" -Dglass.platform=Headless -Dprism.order=sw \
-        io.e3fx.app.Rehearsal "$scratch") || status=$?
+        io.e3fx.app.AotTrainingRun "$scratch") || status=$?
     rm -rf "$scratch"
     return "$status"
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.keys.events.EventsTool;
-import io.e3fx.app.keys.events.SeenEvent;
+import io.e3fx.app.keys.events.ObservedEvent;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -490,7 +490,7 @@ class V3WindowTest extends KitWindow {
 
     /** The listed events, newest first. */
     private List<String> events() {
-        return driver.robot().lookup("#events-table").<SeenEvent>queryTableView().getItems().stream()
+        return driver.robot().lookup("#events-table").<ObservedEvent>queryTableView().getItems().stream()
                 .map(seen -> seen.kind() + " " + seen.event().node().key())
                 .toList();
     }

@@ -107,7 +107,7 @@ public final class ConnectViewModel implements AutoCloseable {
         return result.get()
                 .step(CheckStep.MEMBERS)
                 .flatMap(step -> step instanceof CheckResult.Step.Warned warned
-                                && warned.finding() instanceof ConnectionFinding.MembersElsewhere found
+                                && warned.finding() instanceof ConnectionFinding.MembersUnreachable found
                         ? Optional.of(lines(found))
                         : Optional.empty());
     }
@@ -169,7 +169,7 @@ public final class ConnectViewModel implements AutoCloseable {
         return step instanceof CheckResult.Step.Warned && !isMemberListDenied;
     }
 
-    private static String lines(ConnectionFinding.MembersElsewhere found) {
+    private static String lines(ConnectionFinding.MembersUnreachable found) {
         TreeMap<Endpoint, Endpoint> reachable = new TreeMap<>(java.util.Comparator.comparing(Endpoint::toString));
         found.members().forEach(member -> reachable.put(member.advertised(), member.suggested()));
         return ConnectForm.lines(reachable);

@@ -50,8 +50,8 @@ final class FindingText {
             case ConnectionFinding.NoQuorum _ -> texts.get("check.noQuorum");
             case ConnectionFinding.NeedsUser _ -> texts.get("check.needsUser");
             case ConnectionFinding.WrongUser f -> texts.get("check.wrongUser", f.user(), f.start());
-            case ConnectionFinding.NoStart f -> texts.get("check.noStart", f.start());
-            case ConnectionFinding.MembersElsewhere f ->
+            case ConnectionFinding.StartDirectoryMissing f -> texts.get("check.noStart", f.start());
+            case ConnectionFinding.MembersUnreachable f ->
                 texts.get(
                         "check.elsewhere",
                         f.members().stream()

@@ -1,7 +1,7 @@
 package io.e3fx.app.console;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.copyas.CurlLine;
+import io.e3fx.app.copyas.CurlParser;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Dialogs;
@@ -143,9 +143,10 @@ public final class RequestRunDialog {
         ready = Optional.empty();
         send.setDisable(true);
         request.setText("");
-        switch (CurlLine.parse(text)) {
-            case CurlLine.Result.Invalid(var reason, var what) -> notes.setText(texts.get("run.wrong." + reason, what));
-            case CurlLine.Result.Parsed parsed -> {
+        switch (CurlParser.parse(text)) {
+            case CurlParser.Result.Invalid(var reason, var what) ->
+                notes.setText(texts.get("run.wrong." + reason, what));
+            case CurlParser.Result.Parsed parsed -> {
                 prepare(parsed.request());
                 String use = texts.get(parsed.request().isRead() ? "run.reads" : "run.writes", parsed.host());
                 Stream<String> ignored = parsed.notes().stream().sorted().map(note -> texts.get("run.note." + note));

@@ -68,10 +68,10 @@ public record RequestText(Endpoint endpoint, Optional<String> user, Optional<Tls
     }
 
     public String curl(RawRequest request) {
-        return where() + curlLine(request);
+        return where() + curlCommand(request);
     }
 
-    private String curlLine(RawRequest plain) {
+    private String curlCommand(RawRequest plain) {
         RawRequest request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("curl", "-L"));
         words.add(url(request));

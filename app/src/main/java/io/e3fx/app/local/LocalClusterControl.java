@@ -136,7 +136,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public Optional<ClusterCommand.Receiver> commandReceiver() {
-        return current().map(LocalCluster::orders);
+        return current().map(LocalCluster::commandReceiver);
     }
 
     @Override

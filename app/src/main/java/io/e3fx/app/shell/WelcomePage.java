@@ -189,7 +189,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         firstSteps.getChildren().setAll(Nodes.label(context.texts().get("steps.title"), "section-title"));
         for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
             firstSteps.getChildren().add(Nodes.label(context.texts().get("steps." + api.name()), "steps-api"));
-            for (String line : FirstSteps.lines(api, address)) {
+            for (String line : QuickStartCommands.lines(api, address)) {
                 firstSteps.getChildren().add(command(line, copy));
             }
         }

@@ -3,7 +3,7 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.app.copyas.CurlLine;
+import io.e3fx.app.copyas.CurlParser;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -67,7 +67,7 @@ class SshConnectionTest {
         for (RequestText.Program program : RequestText.Program.values()) {
             assertThat(text.line(program, request).orElseThrow()).startsWith("# Run on the SSH host me@bastion\n");
         }
-        assertThat(CurlLine.parse(text.curl(request))).isInstanceOf(CurlLine.Result.Parsed.class);
+        assertThat(CurlParser.parse(text.curl(request))).isInstanceOf(CurlParser.Result.Parsed.class);
     }
 
     @Test

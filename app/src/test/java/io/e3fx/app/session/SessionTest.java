@@ -153,7 +153,7 @@ class SessionTest {
         assertThat(check(all).failure()).contains(new ConnectionFinding.WrongUser("ada", "/"));
         assertThat(check(all.startingAt(Key.of("/app"))).isUsable()).isTrue();
         assertThat(check(all.startingAt(Key.of("/app/none"))).failure())
-                .contains(new ConnectionFinding.NoStart("/app/none"));
+                .contains(new ConnectionFinding.StartDirectoryMissing("/app/none"));
         BlockingQueue<WatchUpdate> received = new LinkedBlockingQueue<>();
         try (Session here = new Session(all.startingAt(Key.of("/app")), received::add, _ -> {}, _ -> {})) {
             assertThat(here.keys().read(Key.of("/app")).node()).isPresent();

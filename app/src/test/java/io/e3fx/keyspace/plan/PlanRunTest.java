@@ -78,7 +78,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
         TaskReport report = move("/a", "/b", OnExisting.STOP);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/a")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a")));
         assertThat(keys.paths()).containsExactly("/a", "/b", "/b/k");
         assertThat(keys.value("/a/_hidden")).contains("2");
         assertThat(keys.value("/b/_hidden")).isEmpty();

@@ -267,7 +267,7 @@ class JournaledKeysTest {
         undo();
         cluster.put("/d/new", "theirs");
         TaskReport report = redo();
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/d")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/d")));
         assertThat(cluster.paths()).containsExactly("/d", "/d/new");
     }
 

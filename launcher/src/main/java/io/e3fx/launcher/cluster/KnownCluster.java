@@ -166,7 +166,7 @@ public final class KnownCluster {
                 // The detached marker was cleared because all members had been killed. Restore it.
                 cluster.keepRunning();
             }
-            return cluster.orders().executeCommand(command);
+            return cluster.commandReceiver().executeCommand(command);
         }
     }
 

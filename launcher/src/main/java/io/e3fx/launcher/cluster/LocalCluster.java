@@ -259,7 +259,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Executes commands from this process, and those that arrive at the owner's port. */
-    public ClusterCommand.Receiver orders() {
+    public ClusterCommand.Receiver commandReceiver() {
         return handler;
     }
 

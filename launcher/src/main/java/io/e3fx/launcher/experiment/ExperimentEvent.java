@@ -20,7 +20,7 @@ public sealed interface ExperimentEvent {
     }
 
     /** An action begins. */
-    record Acting(Duration at, Action action, String member) implements ExperimentEvent {}
+    record ActionStarted(Duration at, Action action, String member) implements ExperimentEvent {}
 
     /** The fault stays in place for this much longer. */
     record Holding(Duration at, Duration remaining) implements ExperimentEvent {}

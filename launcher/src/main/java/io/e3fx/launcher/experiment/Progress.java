@@ -31,7 +31,7 @@ final class Progress {
     }
 
     void acting(ExperimentEvent.Action action, String member) {
-        listener.accept(new ExperimentEvent.Acting(now(), action, member));
+        listener.accept(new ExperimentEvent.ActionStarted(now(), action, member));
     }
 
     void holding(Duration remaining) {

@@ -55,7 +55,7 @@ class JsonFieldsIT {
             AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
             slowOne(cluster.layout().members());
             collectShapes();
-            cluster.orders().executeCommand(new ClusterCommand.Kill("etcd2"));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd2"));
             failToStart(cluster, "etcd2");
             assertThat(CommandRun.of(home, "pause", "etcd3").status()).isZero();
             collectShapes();

@@ -151,7 +151,7 @@ class JetcdIT {
             }
             write(writing, 0, 10);
             awaitKeys(seen, 10);
-            cluster.orders().executeCommand(new ClusterCommand.Kill(leader.name()));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Kill(leader.name()));
             write(writing, 10, 20);
             cluster.start(leader.name());
             awaitKeys(seen, 20);

@@ -144,7 +144,7 @@ class PatroniIT {
     /** The primary must keep its role and accept writes throughout the e3fx election and several lease renewals. */
     private void keepsItsLeaderWhileOursIsKilled(Deployment deployment) throws Exception {
         String victim = ourLeader(deployment.client()).orElseThrow();
-        deployment.cluster().orders().executeCommand(new ClusterCommand.Kill(victim));
+        deployment.cluster().commandReceiver().executeCommand(new ClusterCommand.Kill(victim));
         took("our next leader", ClusterFixture.TIMEOUT, () -> {
             write(deployment.one());
             return ourLeader(deployment.client())

@@ -128,12 +128,12 @@ class LocalClusterIT {
     void stopsKillsAndRestartsIndividualMembers() throws Exception {
         startAll();
 
-        cluster.orders().executeCommand(new ClusterCommand.Stop("etcd1"));
+        cluster.commandReceiver().executeCommand(new ClusterCommand.Stop("etcd1"));
         assertThat(cluster.status("etcd1")).isEqualTo(new ProcessState.Stopped());
         cluster.start("etcd1");
         cluster.awaitReady(TIMEOUT);
 
-        cluster.orders().executeCommand(new ClusterCommand.Kill("etcd3"));
+        cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(cluster.status("etcd3"))
                 .isInstanceOfSatisfying(
                         ProcessState.Failed.class, f -> assertThat(f.exitCode()).isEqualTo(KILLED));
@@ -177,7 +177,7 @@ class LocalClusterIT {
     void reportsFailedMemberAndRecoversItByWipe() throws Exception {
         startAll();
         ClusterFixture.fillLog(cluster.layout().endpoints());
-        cluster.orders().executeCommand(new ClusterCommand.Stop("etcd3"));
+        cluster.commandReceiver().executeCommand(new ClusterCommand.Stop("etcd3"));
         ClusterFixture.corruptLog(cluster.layout().member("etcd3").dataDirectory());
 
         startAll();
@@ -194,7 +194,7 @@ class LocalClusterIT {
             client.set("/with/two", "yes");
         }
 
-        assertThat(cluster.orders().executeCommand(new ClusterCommand.Wipe("etcd3")))
+        assertThat(cluster.commandReceiver().executeCommand(new ClusterCommand.Wipe("etcd3")))
                 .startsWith("etcd3 was wiped and has rejoined");
 
         try (V2Client client = client(cluster.layout().member("etcd3"))) {
@@ -234,11 +234,11 @@ class LocalClusterIT {
             assertThat(cluster.quorum().message())
                     .isEqualTo("1 of 3 members running; without a quorum, reads and writes fail");
             assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Starting.class);
-            assertThat(cluster.orders().executeCommand(new ClusterCommand.Start(List.of("etcd1"))))
+            assertThat(cluster.commandReceiver().executeCommand(new ClusterCommand.Start(List.of("etcd1"))))
                     .isEqualTo("etcd1 is running; " + cluster.quorum().message());
         }
 
-        assertThat(cluster.orders().executeCommand(new ClusterCommand.Start(List.of("etcd2", "etcd3"))))
+        assertThat(cluster.commandReceiver().executeCommand(new ClusterCommand.Start(List.of("etcd2", "etcd3"))))
                 .contains("etcd2 is ready at ", "etcd3 is ready at ");
     }
 

@@ -81,7 +81,7 @@ class MemberStartIT {
     }
 
     private void startAndAwaitOutcome() throws Exception {
-        cluster.orders().executeCommand(START);
+        cluster.commandReceiver().executeCommand(START);
         ClusterFixture.await(
                 "the start succeeds or fails",
                 TIMEOUT,

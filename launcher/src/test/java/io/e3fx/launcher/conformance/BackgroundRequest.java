@@ -68,7 +68,7 @@ final class BackgroundRequest implements AutoCloseable {
      * @param count the number of lines to wait for, followed by a short wait for extra ones; 0 waits for the whole
      *     timeout, and empty waits for the end of the response
      */
-    PlayedResponse collect(OptionalInt count, Duration timeout) throws InterruptedException {
+    ReplayedResponse collect(OptionalInt count, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         List<String> collected = new ArrayList<>();
         while (System.nanoTime() < end && !isOver()) {
@@ -82,10 +82,10 @@ final class BackgroundRequest implements AutoCloseable {
             }
         }
         if (ended.isCompletedExceptionally()) {
-            return new PlayedResponse.None(String.valueOf(ended.exceptionNow()));
+            return new ReplayedResponse.None(String.valueOf(ended.exceptionNow()));
         }
         Head head = client.isDone() ? client.resultNow().head() : new Head(0, List.of());
-        return new PlayedResponse.Lines(head, collected, isOver());
+        return new ReplayedResponse.Lines(head, collected, isOver());
     }
 
     private boolean isOver() {

@@ -26,16 +26,16 @@ final class GatewayComparison {
      * @param step the recorded step, including the expected response
      * @param call the request path below {@code /v3/}; empty for other paths
      */
-    static List<String> differences(JsonValue step, String call, PlayedResponse response, Placeholders names) {
+    static List<String> differences(JsonValue step, String call, ReplayedResponse response, Placeholders names) {
         JsonValue expect = step.field("expect").orElse(new JsonValue.Fields(new LinkedHashMap<>()));
         GatewayComparison comparison = new GatewayComparison(names, expect.is("partial"));
         switch (response) {
-            case PlayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
-            case PlayedResponse.Whole whole -> {
+            case ReplayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
+            case ReplayedResponse.Whole whole -> {
                 comparison.head(expect, whole.head());
                 comparison.body(expect, whole.text(), call);
             }
-            case PlayedResponse.Lines lines -> {
+            case ReplayedResponse.Lines lines -> {
                 comparison.head(expect, lines.head());
                 comparison.messages(step, expect, lines, call);
             }
@@ -79,7 +79,7 @@ final class GatewayComparison {
                                 got -> value("body", expected, got), () -> add("body: not a JSON object: " + text)));
     }
 
-    private void messages(JsonValue step, JsonValue expect, PlayedResponse.Lines response, String call) {
+    private void messages(JsonValue step, JsonValue expect, ReplayedResponse.Lines response, String call) {
         List<JsonValue> got = response.lines().stream()
                 .map(line -> GatewayBody.read(line, call).orElse(new JsonValue.Text(line)))
                 .toList();

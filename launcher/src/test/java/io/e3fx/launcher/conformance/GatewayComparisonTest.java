@@ -61,7 +61,7 @@ class GatewayComparisonTest {
     private List<String> differences(int status, String body) {
         names.startAt(4);
         Head head = new Head(status, List.of(new Header("Content-Type", "application/json")));
-        PlayedResponse response = new PlayedResponse.Whole(head, body.getBytes(UTF_8));
+        ReplayedResponse response = new ReplayedResponse.Whole(head, body.getBytes(UTF_8));
         return GatewayComparison.differences(STEP, "kv/range", response, names);
     }
 }

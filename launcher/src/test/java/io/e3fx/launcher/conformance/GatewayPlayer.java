@@ -111,7 +111,7 @@ final class GatewayPlayer {
             String call = stream.map(Stream::call).orElse(step.text("call", ""));
             URI member = stream.map(Stream::member).orElseGet(() -> member(step));
             names.save("asked.id", ids.get(member));
-            PlayedResponse response =
+            ReplayedResponse response =
                     stream.isPresent() ? collect(step, stream.get().background()) : send(member, step);
             save(step, response);
             List<String> problems = step.field("expect").isPresent()
@@ -124,7 +124,7 @@ final class GatewayPlayer {
         }
     }
 
-    private PlayedResponse collect(JsonValue step, BackgroundRequest background) throws InterruptedException {
+    private ReplayedResponse collect(JsonValue step, BackgroundRequest background) throws InterruptedException {
         String count = step.text("count", "");
         Duration timeout = seconds(step.text("timeout", "5"));
         return background.collect(
@@ -145,15 +145,15 @@ final class GatewayPlayer {
         return query("maintenance/status", "{}").text("leader", "").equals(ids.get(member));
     }
 
-    private PlayedResponse send(JsonValue step) {
+    private ReplayedResponse send(JsonValue step) {
         return send(member(step), step);
     }
 
-    private PlayedResponse send(URI member, JsonValue step) {
+    private ReplayedResponse send(URI member, JsonValue step) {
         try (WireClient client = WireClient.send(member, call(step), names, slower(TIMEOUT))) {
-            return new PlayedResponse.Whole(client.head(), client.body());
+            return new ReplayedResponse.Whole(client.head(), client.body());
         } catch (IOException | RuntimeException e) {
-            return new PlayedResponse.None(String.valueOf(e));
+            return new ReplayedResponse.None(String.valueOf(e));
         }
     }
 
@@ -177,12 +177,12 @@ final class GatewayPlayer {
                 headers);
     }
 
-    private void save(JsonValue step, PlayedResponse response) {
+    private void save(JsonValue step, ReplayedResponse response) {
         String text = switch (response) {
-            case PlayedResponse.Whole whole -> whole.text();
-            case PlayedResponse.Lines lines
+            case ReplayedResponse.Whole whole -> whole.text();
+            case ReplayedResponse.Lines lines
             when !lines.lines().isEmpty() -> lines.lines().getFirst();
-            case PlayedResponse.Lines _, PlayedResponse.None _ -> "";
+            case ReplayedResponse.Lines _, ReplayedResponse.None _ -> "";
         };
         String call = step.text("call", "");
         Optional<JsonValue> body = GatewayBody.read(text, call);
@@ -221,8 +221,8 @@ final class GatewayPlayer {
         if (!names.expand("<root>").equals("<root>")) {
             step.put("token", new JsonValue.Text("<root>"));
         }
-        PlayedResponse response = send(new JsonValue.Fields(new LinkedHashMap<>(step)));
-        return response instanceof PlayedResponse.Whole whole
+        ReplayedResponse response = send(new JsonValue.Fields(new LinkedHashMap<>(step)));
+        return response instanceof ReplayedResponse.Whole whole
                 ? JsonValue.parse(whole.text()).orElse(new JsonValue.Text(whole.text()))
                 : new JsonValue.Text(String.valueOf(response));
     }

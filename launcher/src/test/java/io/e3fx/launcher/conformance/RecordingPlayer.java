@@ -57,8 +57,8 @@ final class RecordingPlayer {
     }
 
     private void discoverMembers() {
-        PlayedResponse response = exchange(bases.getFirst(), get("/v2/members"));
-        if (!(response instanceof PlayedResponse.Whole members)) {
+        ReplayedResponse response = exchange(bases.getFirst(), get("/v2/members"));
+        if (!(response instanceof ReplayedResponse.Whole members)) {
             throw new IllegalStateException("no members: " + response);
         }
         cluster.put("cid", members.head().value("X-Etcd-Cluster-Id"));
@@ -146,7 +146,7 @@ final class RecordingPlayer {
         boolean waitsForNothing = await.count().equals(OptionalInt.of(0));
         Duration timeout = waitsForNothing ? await.timeout() : slower(await.timeout());
         BackgroundRequest background = backgrounds.get(await.background());
-        PlayedResponse response = background.collect(await.count(), timeout);
+        ReplayedResponse response = background.collect(await.count(), timeout);
         return ResponseComparison.differences(await.expect(), response, List.of(), names);
     }
 
@@ -158,7 +158,7 @@ final class RecordingPlayer {
         }
         long end = System.nanoTime() + slower(checks.retry()).toNanos();
         while (true) {
-            PlayedResponse response = exchange(base, exchange.call());
+            ReplayedResponse response = exchange(base, exchange.call());
             save(checks.save(), response);
             List<String> problems =
                     ResponseComparison.differences(exchange.expect(), response, checks.tracked(), names);
@@ -183,8 +183,8 @@ final class RecordingPlayer {
         done.await();
     }
 
-    private void save(Map<String, String> paths, PlayedResponse response) {
-        if (!(response instanceof PlayedResponse.Whole whole)) {
+    private void save(Map<String, String> paths, ReplayedResponse response) {
+        if (!(response instanceof ReplayedResponse.Whole whole)) {
             return;
         }
         paths.forEach((name, path) -> {
@@ -199,7 +199,7 @@ final class RecordingPlayer {
 
     private void rebase(Map<String, String> headers) {
         Call probe = new Call("0", Optional.empty(), "GET", "/v2/keys/?quorum=true", Optional.empty(), headers);
-        if (exchange(bases.getFirst(), probe) instanceof PlayedResponse.Whole whole) {
+        if (exchange(bases.getFirst(), probe) instanceof ReplayedResponse.Whole whole) {
             String etcdIndex = whole.head().value("X-Etcd-Index");
             names.startAt(etcdIndex.isEmpty() ? 0 : Long.parseLong(etcdIndex));
         }
@@ -221,7 +221,7 @@ final class RecordingPlayer {
     }
 
     private boolean leads(URI base) {
-        return exchange(base, get("/v2/stats/self")) instanceof PlayedResponse.Whole stats
+        return exchange(base, get("/v2/stats/self")) instanceof ReplayedResponse.Whole stats
                 && stats.text().contains("\"StateLeader\"");
     }
 
@@ -229,11 +229,11 @@ final class RecordingPlayer {
         return new Call("0", Optional.empty(), "GET", target, Optional.empty(), Map.of());
     }
 
-    private PlayedResponse exchange(URI base, Call call) {
+    private ReplayedResponse exchange(URI base, Call call) {
         try (WireClient client = WireClient.send(base, call, names, slower(TIMEOUT))) {
-            return new PlayedResponse.Whole(client.head(), client.body());
+            return new ReplayedResponse.Whole(client.head(), client.body());
         } catch (IOException | RuntimeException e) {
-            return new PlayedResponse.None(String.valueOf(e));
+            return new ReplayedResponse.None(String.valueOf(e));
         }
     }
 

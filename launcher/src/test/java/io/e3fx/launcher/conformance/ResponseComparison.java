@@ -40,15 +40,15 @@ final class ResponseComparison {
      * @param alsoTracked additional headers to compare
      */
     static List<String> differences(
-            JsonValue expect, PlayedResponse response, List<String> alsoTracked, Placeholders names) {
+            JsonValue expect, ReplayedResponse response, List<String> alsoTracked, Placeholders names) {
         ResponseComparison comparison = new ResponseComparison(names);
         switch (response) {
-            case PlayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
-            case PlayedResponse.Whole whole -> {
+            case ReplayedResponse.None(String reason) -> comparison.add("no answer: " + reason);
+            case ReplayedResponse.Whole whole -> {
                 comparison.head(expect, whole.head(), alsoTracked);
                 comparison.body(expect, whole);
             }
-            case PlayedResponse.Lines lines -> {
+            case ReplayedResponse.Lines lines -> {
                 comparison.head(expect, lines.head(), alsoTracked);
                 comparison.events(expect, lines);
             }
@@ -91,7 +91,7 @@ final class ResponseComparison {
         }
     }
 
-    private void body(JsonValue expect, PlayedResponse.Whole whole) {
+    private void body(JsonValue expect, ReplayedResponse.Whole whole) {
         String text = whole.text();
         expect.field("body").ifPresent(body -> json("body", body, text, expect, expect.is("newline")));
         expect.field("text").ifPresent(expected -> plain(((JsonValue.Text) expected).value(), text));
@@ -109,7 +109,7 @@ final class ResponseComparison {
         }
     }
 
-    private void events(JsonValue expect, PlayedResponse.Lines response) {
+    private void events(JsonValue expect, ReplayedResponse.Lines response) {
         if (expect.field("events").isPresent()) {
             List<JsonValue> expected = expect.list("events");
             if (expected.size() != response.lines().size()) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.MemberProcesses;
-import io.e3fx.launcher.hostile.RawConnection.Ending;
+import io.e3fx.launcher.hostile.RawConnection.CloseMode;
 import io.e3fx.launcher.hostile.StrictResponses.Response;
 import java.net.URI;
 import java.nio.file.Path;
@@ -310,7 +310,7 @@ class CrossSiteRequestsIT {
                 + "\r\n"
                 + sent.body();
         URI base = member.clientUrls().getFirst();
-        byte[] received = RawConnection.exchange(base, List.of(request.getBytes(ISO_8859_1)), Ending.HALF_CLOSED);
+        byte[] received = RawConnection.exchange(base, List.of(request.getBytes(ISO_8859_1)), CloseMode.HALF_CLOSED);
         StrictResponses.All all = StrictResponses.read(received, List.of(sent.method()), false);
         assertThat(all.isTruncated()).as("%s is aborted", sent).isFalse();
         assertThat(all.responses()).hasSize(1);

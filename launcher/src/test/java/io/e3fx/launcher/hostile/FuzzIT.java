@@ -15,7 +15,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v2.V2Node;
 import io.e3fx.launcher.cluster.MemberProcesses;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.launcher.hostile.RawConnection.Ending;
+import io.e3fx.launcher.hostile.RawConnection.CloseMode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -150,7 +150,7 @@ class FuzzIT {
 
     private boolean hasNoWatcher() throws Exception {
         byte[] request = "GET /v2/stats/store HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII);
-        byte[] received = RawConnection.exchange(base, List.of(request), Ending.HALF_CLOSED);
+        byte[] received = RawConnection.exchange(base, List.of(request), CloseMode.HALF_CLOSED);
         return new String(received, US_ASCII).contains("\"watchers\":0");
     }
 

@@ -2,7 +2,7 @@ package io.e3fx.launcher.hostile;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.e3fx.launcher.hostile.RawConnection.Ending;
+import io.e3fx.launcher.hostile.RawConnection.CloseMode;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param contained text that the response must contain; empty to accept any response
  * @param ending how the client closes the connection
  */
-record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, String contained, Ending ending) {
+record FuzzedRequest(String kind, List<byte[]> pieces, List<String> methods, String contained, CloseMode ending) {
     /** The HTTP/2 client connection preface. */
     static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 

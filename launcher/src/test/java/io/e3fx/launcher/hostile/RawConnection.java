@@ -20,7 +20,7 @@ final class RawConnection {
     private RawConnection() {}
 
     /** How the client closes the connection. */
-    enum Ending {
+    enum CloseMode {
         /** Shuts down its output and reads until EOF. */
         HALF_CLOSED,
         /** Resets the connection without reading. */
@@ -33,11 +33,11 @@ final class RawConnection {
      * @param pieces the bytes to send, with a short pause between pieces
      * @throws IOException if connecting fails, or the server leaves the connection open
      */
-    static byte[] exchange(URI base, List<byte[]> pieces, Ending ending) throws IOException {
+    static byte[] exchange(URI base, List<byte[]> pieces, CloseMode ending) throws IOException {
         try (Socket socket = new Socket(base.getHost(), base.getPort())) {
             socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
             boolean taken = write(socket, pieces);
-            if (ending == Ending.RESET) {
+            if (ending == CloseMode.RESET) {
                 socket.setSoLinger(true, 0);
                 return new byte[0];
             }

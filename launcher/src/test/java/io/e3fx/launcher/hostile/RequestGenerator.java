@@ -3,7 +3,7 @@ package io.e3fx.launcher.hostile;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.e3fx.launcher.hostile.RawConnection.Ending;
+import io.e3fx.launcher.hostile.RawConnection.CloseMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +44,7 @@ final class RequestGenerator {
     private static FuzzedRequest plain(long number) {
         String request = "GET /v2/keys/none-" + number + " HTTP/1.1\r\nHost: x\r\n\r\n";
         String cause = "\"cause\":\"/none-" + number + "\"";
-        return new FuzzedRequest("plain", List.of(bytes(request)), List.of("GET"), cause, Ending.HALF_CLOSED);
+        return new FuzzedRequest("plain", List.of(bytes(request)), List.of("GET"), cause, CloseMode.HALF_CLOSED);
     }
 
     // ---- valid HTTP
@@ -58,7 +58,7 @@ final class RequestGenerator {
             methods.add(method);
             all.append(request(method, i == count - 1));
         }
-        return new FuzzedRequest("well-formed", pieces(all.toString()), methods, "", Ending.HALF_CLOSED);
+        return new FuzzedRequest("well-formed", pieces(all.toString()), methods, "", CloseMode.HALF_CLOSED);
     }
 
     /** Only the last request may close the connection, because data sent after it could truncate its response. */
@@ -154,12 +154,12 @@ final class RequestGenerator {
         };
     }
 
-    private static FuzzedRequest of(String kind, List<byte[]> pieces, Ending ending) {
+    private static FuzzedRequest of(String kind, List<byte[]> pieces, CloseMode ending) {
         return new FuzzedRequest(kind, pieces, List.of("PUT", "PUT", "PUT"), "", ending);
     }
 
     private FuzzedRequest raw(String kind, String request) {
-        return of(kind, pieces(request), Ending.HALF_CLOSED);
+        return of(kind, pieces(request), CloseMode.HALF_CLOSED);
     }
 
     private static String form(String form) {
@@ -176,7 +176,7 @@ final class RequestGenerator {
         String request = form("value=" + parts.anyBytes(2000).replace('%', 'x'));
         String started = request.substring(0, random.nextInt(request.length()));
         boolean resets = random.nextInt(3) == 0;
-        return of("broken off", pieces(started), resets ? Ending.RESET : Ending.HALF_CLOSED);
+        return of("broken off", pieces(started), resets ? CloseMode.RESET : CloseMode.HALF_CLOSED);
     }
 
     private String badLength() {
@@ -305,7 +305,7 @@ final class RequestGenerator {
         }
         String value = "value=" + "x".repeat((10 << 20) + random.nextInt(1 << 20));
         if (random.nextInt(2) == 0) {
-            return of("too much", List.of(bytes(form(value))), Ending.HALF_CLOSED);
+            return of("too much", List.of(bytes(form(value))), CloseMode.HALF_CLOSED);
         }
         String chunked = FORBIDDEN_PUT
                 + "a HTTP/1.1\r\nHost: x\r\n"
@@ -315,7 +315,7 @@ final class RequestGenerator {
                 + CRLF
                 + value
                 + "\r\n0\r\n\r\n";
-        return of("too much in chunks", List.of(bytes(chunked)), Ending.HALF_CLOSED);
+        return of("too much in chunks", List.of(bytes(chunked)), CloseMode.HALF_CLOSED);
     }
 
     /** Each character up to 255 represents one byte. */

@@ -3,7 +3,7 @@ package io.e3fx.launcher.hostile;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.hostile.RawConnection.Ending;
+import io.e3fx.launcher.hostile.RawConnection.CloseMode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +117,7 @@ class ResponseCheckTest {
         List<String> methods = List.of("PUT", "GET", "PUT", "GET");
         String created = response("201 Created", JSON, CREATED);
         byte[] received = bytes(created + created + response("404 Not Found", JSON, NOT_FOUND) + "HTTP/1.1 2");
-        FuzzedRequest request = new FuzzedRequest("", List.of(bytes("?wait=true")), methods, "", Ending.HALF_CLOSED);
+        FuzzedRequest request = new FuzzedRequest("", List.of(bytes("?wait=true")), methods, "", CloseMode.HALF_CLOSED);
         ResponseCheck check = ResponseCheck.of(request, received);
 
         assertThat(check.changes(methods)).isOne();
@@ -136,7 +136,7 @@ class ResponseCheckTest {
     @Test
     void requiresCompleteHttp2Frames() {
         FuzzedRequest request = new FuzzedRequest(
-                "made", List.of(bytes(FuzzedRequest.PREFACE)), List.of("GET"), "", Ending.HALF_CLOSED);
+                "made", List.of(bytes(FuzzedRequest.PREFACE)), List.of("GET"), "", CloseMode.HALF_CLOSED);
         String frame = "\0\0\2\4\0\0\0\0\0ab";
         assertThat(ResponseCheck.of(request, bytes(frame + frame)).findings()).isEmpty();
         assertThat(ResponseCheck.of(request, bytes(frame + "\0\0")).findings()).containsExactly("a frame breaks off");
@@ -148,7 +148,7 @@ class ResponseCheckTest {
 
     private static FuzzedRequest request(String method, String target, String contained) {
         byte[] sent = bytes(method + " " + target + " HTTP/1.1\r\n\r\n");
-        return new FuzzedRequest("made", List.of(sent), List.of(method), contained, Ending.HALF_CLOSED);
+        return new FuzzedRequest("made", List.of(sent), List.of(method), contained, CloseMode.HALF_CLOSED);
     }
 
     private static byte[] bytes(String text) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Implements linearizable reads. Uses the leader's commit index if the leader can quickly confirm its leadership, and
  * otherwise commits a no-op through the log. Thread-safe and non-blocking.
  */
-final class QuorumReads implements LeaderProof.Peers {
+final class QuorumReads implements LeadershipCheck.Peers {
     private static final Logger log = LoggerFactory.getLogger(QuorumReads.class);
 
     /** The delay after which the leader also queries the remaining voters. */
@@ -34,7 +34,7 @@ final class QuorumReads implements LeaderProof.Peers {
     private final RaftSettings.Self self;
     private final Parts parts;
     private final Duration readIndexTimeout;
-    private final LeaderProof proof;
+    private final LeadershipCheck proof;
     private final Timeouts timeouts = new Timeouts();
     private final SharedCall<Applied> barriers = new SharedCall<>(this::byLeadersIndex);
 
@@ -66,7 +66,7 @@ final class QuorumReads implements LeaderProof.Peers {
         this.self = self;
         this.parts = parts;
         this.readIndexTimeout = readIndexTimeout;
-        this.proof = new LeaderProof(self.member(), parts.control()::configuration, this);
+        this.proof = new LeadershipCheck(self.member(), parts.control()::configuration, this);
     }
 
     /** See {@link io.e3fx.node.machine.Consensus#readBarrier}. */

@@ -51,7 +51,7 @@ public record TlsCredentials(X509ExtendedKeyManager keys, X509ExtendedTrustManag
             X509ExtendedKeyManager keys = keys(files.certificate(), files.key());
             if (files.outgoing().isPresent()) {
                 TlsSettings.KeyPair outgoing = files.outgoing().get();
-                keys = new KeysByRole(keys, keys(outgoing.certificate(), outgoing.key()));
+                keys = new ClientServerKeyManager(keys, keys(outgoing.certificate(), outgoing.key()));
             }
             return new TlsCredentials(keys, trust(files.clients(), onRejected));
         } catch (GeneralSecurityException e) {

@@ -32,7 +32,7 @@ sealed interface Finding {
     }
 
     /** An alarm is active for these members. */
-    record Alarmed(Alarm.Kind kind, List<String> members) implements Finding {
+    record AlarmActive(Alarm.Kind kind, List<String> members) implements Finding {
         @Override
         public Severity severity() {
             return Severity.CRITICAL;
@@ -64,7 +64,8 @@ sealed interface Finding {
     record Unresponsive(List<String> members) implements Finding {}
 
     /** These members are reached only at the entered addresses, and not at the URLs that they advertise. */
-    record EnteredOnly(List<String> members, List<String> entered, List<String> advertised) implements Finding {
+    record AdvertisedUrlsUnreachable(List<String> members, List<String> entered, List<String> advertised)
+            implements Finding {
         @Override
         public Severity severity() {
             return Severity.INFO;

@@ -23,7 +23,7 @@ record FindingText(String cause, Finding.Severity severity, String title, String
         return switch (finding) {
             case Finding.NoQuorum(int responding, int voters) ->
                 words.of("noQuorum", responding, voters, voters / 2 + 1);
-            case Finding.Alarmed(Alarm.Kind kind, var members) -> words.of(kind.name(), list(members));
+            case Finding.AlarmActive(Alarm.Kind kind, var members) -> words.of(kind.name(), list(members));
             case Finding.NearQuota full ->
                 words.of(
                         "nearQuota",
@@ -40,7 +40,7 @@ record FindingText(String cause, Finding.Severity severity, String title, String
                         list(advertised),
                         texts.get(areRunning ? "health.unreachable.running" : "health.unreachable.unknown"));
             case Finding.Unresponsive(var members) -> words.of("unresponsive", list(members));
-            case Finding.EnteredOnly(var members, var entered, var advertised) ->
+            case Finding.AdvertisedUrlsUnreachable(var members, var entered, var advertised) ->
                 words.of("enteredOnly", list(members), list(entered), list(advertised));
             case Finding.Unstarted(var members) -> words.of("unstarted", list(members));
             case Finding.Isolated(var members) -> words.of("isolated", list(members));
@@ -86,7 +86,8 @@ record FindingText(String cause, Finding.Severity severity, String title, String
                     texts.get("health." + cause, facts),
                     texts.get("health." + cause + ".remedy", facts),
                     finding instanceof Finding.NearQuota
-                            || (finding instanceof Finding.Alarmed alarmed && alarmed.kind() == Alarm.Kind.NOSPACE));
+                            || (finding instanceof Finding.AlarmActive alarmed
+                                    && alarmed.kind() == Alarm.Kind.NOSPACE));
         }
     }
 }

@@ -68,7 +68,7 @@ record Observations(
 
     private Stream<Finding> alarms() {
         return Stream.of(Alarm.Kind.values())
-                .flatMap(kind -> about(alarmed(kind), members -> new Finding.Alarmed(kind, members)));
+                .flatMap(kind -> about(alarmed(kind), members -> new Finding.AlarmActive(kind, members)));
     }
 
     /** A member that is cut off may report an alarm that was disarmed since. */
@@ -150,7 +150,7 @@ record Observations(
                 member -> member.observedState().isUp() && member.route().kind() == MemberRoute.Kind.ENTERED;
         return about(
                 names(applies),
-                members -> new Finding.EnteredOnly(
+                members -> new Finding.AdvertisedUrlsUnreachable(
                         members, urls(applies, member -> member.clientUrl().stream()), advertised(applies)));
     }
 

@@ -19,7 +19,7 @@ final class ColumnHeader extends HBox {
     private final ChildTable table;
     private final ObjectProperty<ColumnWidths> columns;
     private final Names names = new Names();
-    private final List<ColumnGrip> grips = new ArrayList<>();
+    private final List<ColumnResizeHandle> grips = new ArrayList<>();
 
     /**
      * Creates the header of a table.
@@ -33,7 +33,7 @@ final class ColumnHeader extends HBox {
         names.value().setText(texts.get("directory.column.VALUE"));
         for (Column column : Column.values()) {
             names.label(column).setText(texts.get("directory.column." + column));
-            ColumnGrip grip = new ColumnGrip(
+            ColumnResizeHandle grip = new ColumnResizeHandle(
                     column,
                     names,
                     width -> columns.set(columns.get().with(column, width)),

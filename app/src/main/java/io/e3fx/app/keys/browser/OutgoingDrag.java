@@ -19,8 +19,8 @@ final class OutgoingDrag {
     private final Scene scene;
     private final TreeDrops drops;
     private final Robot robot = new Robot();
-    private final DragDeparture departure = new DragDeparture();
-    private final Ticker ticking = new Ticker(Scheduler.SYSTEM, DragDeparture.INTERVAL, this::poll);
+    private final DragExitDetector departure = new DragExitDetector();
+    private final Ticker ticking = new Ticker(Scheduler.SYSTEM, DragExitDetector.INTERVAL, this::poll);
     private final EventHandler<DragEvent> filter = this::observe;
     private boolean isDroppedInside;
 

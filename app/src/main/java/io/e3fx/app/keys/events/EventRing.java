@@ -28,7 +28,7 @@ final class EventRing {
     }
 
     private final Watch watch;
-    private final NavigableMap<Id, SeenEvent> events =
+    private final NavigableMap<Id, ObservedEvent> events =
             new TreeMap<>(Comparator.comparingLong(Id::modRevision).thenComparing(Id::key));
     private long characters;
     private boolean isTruncated;
@@ -38,12 +38,12 @@ final class EventRing {
     }
 
     /** Adds an event, or returns false if it is out of scope. A duplicate preserves the time when it was first seen. */
-    boolean add(SeenEvent seen) {
+    boolean add(ObservedEvent seen) {
         if (!isInScope(watch, seen.event())) {
             return false;
         }
         Id id = Id.of(seen.event());
-        SeenEvent known = events.get(id);
+        ObservedEvent known = events.get(id);
         if (known == null || known.seenAt().isEmpty()) {
             events.put(id, seen);
             characters += characters(seen) - (known == null ? 0 : characters(known));
@@ -58,18 +58,18 @@ final class EventRing {
     /** Adds events from the cluster's history, newest first, until the buffer is full. */
     void addPast(List<Event> newestFirst) {
         for (Event event : newestFirst) {
-            boolean isOfPlace = add(new SeenEvent(event, Optional.empty()));
+            boolean isOfPlace = add(new ObservedEvent(event, Optional.empty()));
             if (isOfPlace && !events.containsKey(Id.of(event))) {
                 return;
             }
         }
     }
 
-    List<SeenEvent> newestFirst() {
+    List<ObservedEvent> newestFirst() {
         return List.copyOf(events.descendingMap().values());
     }
 
-    Optional<SeenEvent> oldest() {
+    Optional<ObservedEvent> oldest() {
         return Optional.ofNullable(events.firstEntry()).map(Map.Entry::getValue);
     }
 
@@ -93,7 +93,7 @@ final class EventRing {
                         && watch.key().isAtOrBelow(key));
     }
 
-    private static long characters(SeenEvent seen) {
+    private static long characters(ObservedEvent seen) {
         return characters(Optional.of(seen.event().node()))
                 + characters(seen.event().prevNode());
     }

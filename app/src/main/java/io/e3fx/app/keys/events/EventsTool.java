@@ -92,7 +92,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
                         () -> cluster.keys().selectedProperty().get().ifPresent(this::mark));
     }
 
-    private void notifyUser(List<SeenEvent> unseen) {
+    private void notifyUser(List<ObservedEvent> unseen) {
         page.host()
                 .notice(
                         cluster,
@@ -104,10 +104,10 @@ public final class EventsTool implements EventsView.Actions, Tool {
                                         watched::markAllSeen)));
     }
 
-    private String message(SeenEvent newest, int count) {
+    private String message(ObservedEvent newest, int count) {
         Key key = newest.event().node().key();
         String value = TreeEntry.of(newest.event().node()).valuePreview();
-        String one = newest.kind() == SeenEvent.Kind.CHANGED && !value.isEmpty()
+        String one = newest.kind() == ObservedEvent.Kind.CHANGED && !value.isEmpty()
                 ? page.text("watched.value", key, value)
                 : page.text("watched." + newest.kind(), key);
         String all = count == 1 ? one : page.text("watched.more", one, count - 1);

@@ -69,7 +69,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     private final Texts texts;
     private final FailureMessages failureMessages;
     private final Actions actions;
-    private final TableView<SeenEvent> table = new TableView<>();
+    private final TableView<ObservedEvent> table = new TableView<>();
     private final Label place = Nodes.label("", "section-title");
     private final Label past = Nodes.label("", "footer-text");
     private final ComparisonView comparison;
@@ -191,7 +191,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         table.getColumns()
                 .add(column(
                         "index", 100, seen -> Texts.number(seen.event().node().modRevision())));
-        TableColumn<SeenEvent, String> kind = column("kind", 115, seen -> texts.get("events." + seen.kind()));
+        TableColumn<ObservedEvent, String> kind = column("kind", 115, seen -> texts.get("events." + seen.kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
         table.getColumns()
@@ -212,8 +212,8 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         });
     }
 
-    private TableRow<SeenEvent> row() {
-        TableRow<SeenEvent> row = new TableRow<>();
+    private TableRow<ObservedEvent> row() {
+        TableRow<ObservedEvent> row = new TableRow<>();
         row.addEventHandler(MouseEvent.MOUSE_CLICKED, _ -> {
             if (!row.isEmpty()) {
                 open(row.getItem());
@@ -222,17 +222,17 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         return row;
     }
 
-    private TableColumn<SeenEvent, String> column(String name, double width, Function<SeenEvent, String> text) {
-        TableColumn<SeenEvent, String> column = Columns.text(texts.get("events.column." + name), width, text);
+    private TableColumn<ObservedEvent, String> column(String name, double width, Function<ObservedEvent, String> text) {
+        TableColumn<ObservedEvent, String> column = Columns.text(texts.get("events.column." + name), width, text);
         column.setMinWidth(Math.min(width, MIN_WIDTH));
         return column;
     }
 
-    private void open(SeenEvent seen) {
+    private void open(ObservedEvent seen) {
         actions.open(seen.event().node().key());
     }
 
-    private Optional<SeenEvent> selected() {
+    private Optional<ObservedEvent> selected() {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
@@ -251,7 +251,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         } else {
             Nodes.show(further, false);
         }
-        Optional<SeenEvent> before = selected();
+        Optional<ObservedEvent> before = selected();
         table.getItems().setAll(state.events());
         before.ifPresent(table.getSelectionModel()::select);
     }
@@ -266,7 +266,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     }
 
     private void showSelected() {
-        Optional<Event> event = selected().map(SeenEvent::event);
+        Optional<Event> event = selected().map(ObservedEvent::event);
         Optional<Bytes> before = event.flatMap(Event::prevNode).flatMap(KeyNode::value);
         Optional<Bytes> after = event.map(Event::node).flatMap(KeyNode::value);
         boolean hasValue = before.isPresent() || after.isPresent();
@@ -283,13 +283,13 @@ public final class EventsView extends BorderPane implements AutoCloseable {
     }
 
     /** Shows the kind of event with its icon. */
-    private static final class KindCell extends TableCell<SeenEvent, String> {
+    private static final class KindCell extends TableCell<ObservedEvent, String> {
         private final IconView glyph = new IconView(Icon.EDIT);
 
         @Override
         protected void updateItem(String text, boolean isEmpty) {
             super.updateItem(text, isEmpty);
-            SeenEvent seen = isEmpty ? null : getTableRow().getItem();
+            ObservedEvent seen = isEmpty ? null : getTableRow().getItem();
             setText(isEmpty ? null : text);
             if (seen != null) {
                 glyph.show(icon(seen));
@@ -297,7 +297,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
             setGraphic(seen == null ? null : glyph);
         }
 
-        private static Icon icon(SeenEvent seen) {
+        private static Icon icon(ObservedEvent seen) {
             return switch (seen.kind()) {
                 case CREATED -> seen.event().node().isDirectory() ? Icon.ADD_DIRECTORY : Icon.ADD_KEY;
                 case CHANGED -> Icon.EDIT;

@@ -44,7 +44,7 @@ public final class EventsViewModel {
      * @param events newest first
      * @param isTruncated whether older events were dropped because there were too many
      */
-    public record State(Watch place, List<SeenEvent> events, boolean isTruncated, Past past) {}
+    public record State(Watch place, List<ObservedEvent> events, boolean isTruncated, Past past) {}
 
     private final Optional<PastKeys> history;
     private final InstantSource clock;
@@ -151,16 +151,16 @@ public final class EventsViewModel {
     }
 
     private boolean add(Event event, Instant now) {
-        if (!SeenEvent.isFromCluster(event)) {
+        if (!ObservedEvent.isFromCluster(event)) {
             return false;
         }
-        SeenEvent seen = new SeenEvent(event, Optional.of(now));
+        ObservedEvent seen = new ObservedEvent(event, Optional.of(now));
         all.add(seen);
         return listed.add(seen);
     }
 
     private Instant oldestSeen() {
-        return all.oldest().flatMap(SeenEvent::seenAt).orElse(seenSince);
+        return all.oldest().flatMap(ObservedEvent::seenAt).orElse(seenSince);
     }
 
     /** Reads the history, which may be long, only while the view is visible. */

@@ -30,7 +30,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
     private final Duration pause;
     private final Background background;
     private final InstantSource clock;
-    private final ReadOnlyObjectWrapper<List<SeenEvent>> unseen = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<ObservedEvent>> unseen = new ReadOnlyObjectWrapper<>(List.of());
     private EventRing events = newRing();
     private Subscription waiting = Subscription.EMPTY;
     private boolean isWaiting;
@@ -55,7 +55,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
     }
 
     /** The unseen events, newest first; at most {@link EventRing#MAX_EVENTS}. */
-    ReadOnlyObjectProperty<List<SeenEvent>> unseenProperty() {
+    ReadOnlyObjectProperty<List<ObservedEvent>> unseenProperty() {
         return unseen.getReadOnlyProperty();
     }
 
@@ -67,9 +67,9 @@ final class WatchedKeysViewModel implements AutoCloseable {
         boolean isAdded = false;
         for (WatchUpdate update : updates) {
             if (update instanceof WatchUpdate.Changed(Event event)
-                    && SeenEvent.isFromCluster(event)
+                    && ObservedEvent.isFromCluster(event)
                     && watchedPath(event).isPresent()) {
-                isAdded |= events.add(new SeenEvent(event, Optional.of(clock.instant())));
+                isAdded |= events.add(new ObservedEvent(event, Optional.of(clock.instant())));
             }
         }
         if (isAdded) {
@@ -102,7 +102,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
     /** Drops this app's own changes, and publishes the remaining events that are older than the notification delay. */
     void publish() {
         Instant last = clock.instant().minus(pause);
-        List<SeenEvent> others = events.newestFirst().stream()
+        List<ObservedEvent> others = events.newestFirst().stream()
                 .filter(seen -> !isOwn.test(seen.event()))
                 .toList();
         events = newRing();

@@ -76,7 +76,7 @@ public final class ChangeTexts {
                 texts.get(now.isPresent() ? "trouble.changed" : "trouble.gone");
             case TaskFailure.Exists _ -> texts.get("trouble.exists");
             case TaskFailure.Blocked blocked -> blocked(blocked, texts);
-            case TaskFailure.HiddenRemain _ -> texts.get("trouble.hidden");
+            case TaskFailure.HiddenKeysRemain _ -> texts.get("trouble.hidden");
             case TaskFailure.Expired _ -> texts.get("trouble.ranOut");
             case TaskFailure.UnknownTtl _ -> texts.get("trouble.unknownTtl");
             case TaskFailure.Permanent _ -> texts.get("trouble.permanent");

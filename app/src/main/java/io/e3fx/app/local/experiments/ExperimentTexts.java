@@ -27,7 +27,7 @@ record ExperimentTexts(Texts texts, Function<ClusterException, String> problems)
 
     String event(ExperimentEvent event) {
         return switch (event) {
-            case ExperimentEvent.Acting(var _, var action, var member) ->
+            case ExperimentEvent.ActionStarted(var _, var action, var member) ->
                 get("action." + action, member, time(Experiment.DELAY));
             case ExperimentEvent.Holding(var _, var remaining) -> get("holding", time(remaining));
             case ExperimentEvent.Observed(var _, var observation, var isExpected) ->

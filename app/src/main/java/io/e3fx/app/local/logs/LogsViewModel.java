@@ -30,7 +30,7 @@ public final class LogsViewModel implements AutoCloseable {
     private final ReadOnlyStringWrapper text = new ReadOnlyStringWrapper("");
     private final BooleanProperty follows = new SimpleBooleanProperty(true);
     private List<String> members = List.of();
-    private LogEnd end = LogEnd.EMPTY;
+    private LogBuffer end = LogBuffer.EMPTY;
     private boolean isVisible;
 
     public LogsViewModel(LocalViewModel local, Background background) {
@@ -110,7 +110,7 @@ public final class LogsViewModel implements AutoCloseable {
     }
 
     private void begin(First first) {
-        end = LogEnd.EMPTY.with(first.lines());
+        end = LogBuffer.EMPTY.with(first.lines());
         text.set(end.text());
         poll(first.tail());
     }

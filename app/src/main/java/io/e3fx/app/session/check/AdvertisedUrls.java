@@ -29,7 +29,8 @@ final class AdvertisedUrls {
      *
      * @param respondingId the ID of the member that has just responded at the entered address
      */
-    List<ConnectionFinding.Elsewhere> elsewhere(List<Member> members, String respondingId) throws InterruptedException {
+    List<ConnectionFinding.UnreachableMember> elsewhere(List<Member> members, String respondingId)
+            throws InterruptedException {
         return locator.locate(members).locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .map(MemberLocator.Location::member)
@@ -38,10 +39,10 @@ final class AdvertisedUrls {
                 .toList();
     }
 
-    private Optional<ConnectionFinding.Elsewhere> suggestion(Member member) {
+    private Optional<ConnectionFinding.UnreachableMember> suggestion(Member member) {
         return MemberLocator.advertised(member).stream()
                 .findFirst()
-                .map(url -> new ConnectionFinding.Elsewhere(
+                .map(url -> new ConnectionFinding.UnreachableMember(
                         member.isUnstarted() ? member.id() : member.name(),
                         url,
                         Endpoint.parse(entered.uri().getScheme() + "://" + entered.host() + ":" + url.port())));

@@ -321,7 +321,8 @@ public final class ConnectionCheck {
                 if (reply.status() != NOT_FOUND) {
                     return failed(
                             CheckStep.KEYS,
-                            new ConnectionFinding.NoStart(access.start().toString()));
+                            new ConnectionFinding.StartDirectoryMissing(
+                                    access.start().toString()));
                 }
             }
             return switch (reply.status()) {
@@ -353,7 +354,7 @@ public final class ConnectionCheck {
             List<Member> members =
                     client.members().value().stream().limit(MAX_MEMBERS).toList();
             String respondingId = client.stats().value().id();
-            List<ConnectionFinding.Elsewhere> elsewhere =
+            List<ConnectionFinding.UnreachableMember> elsewhere =
                     new AdvertisedUrls(found, client).elsewhere(members, respondingId);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
             // A member that is down at an address that the user entered needs no mapping.
@@ -362,7 +363,7 @@ public final class ConnectionCheck {
             } else {
                 report(
                         CheckStep.MEMBERS,
-                        new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.MembersElsewhere(elsewhere)));
+                        new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.MembersUnreachable(elsewhere)));
             }
         } catch (EtcdException failure) {
 

@@ -65,13 +65,13 @@ public sealed interface ConnectionFinding {
     record NeedsUser() implements ConnectionFinding {}
 
     /** The start directory does not exist. */
-    record NoStart(String start) implements ConnectionFinding {}
+    record StartDirectoryMissing(String start) implements ConnectionFinding {}
 
     /** The credentials are wrong, or the user may not read the start directory. */
     record WrongUser(String user, String start) implements ConnectionFinding {}
 
     /** The cluster responds, but these members are unreachable at their advertised URLs. */
-    record MembersElsewhere(List<Elsewhere> members) implements ConnectionFinding {}
+    record MembersUnreachable(List<UnreachableMember> members) implements ConnectionFinding {}
 
     /** Any other request failure. */
     record Other(EtcdException failure) implements ConnectionFinding {}
@@ -81,5 +81,5 @@ public sealed interface ConnectionFinding {
      *
      * @param suggested an address at which it may be reachable
      */
-    record Elsewhere(String name, Endpoint advertised, Endpoint suggested) {}
+    record UnreachableMember(String name, Endpoint advertised, Endpoint suggested) {}
 }

@@ -52,7 +52,7 @@ public final class MemberPollLoop implements Runnable {
     private final Consumer<? super Map<Endpoint, ObservedState>> found;
     private final MemberPoller poller;
     private final MemberLocator locator;
-    private final SilentMembers silentMembers;
+    private final UnresponsiveMembers silentMembers;
     private List<Member> known = List.of();
     private boolean isPaused;
 
@@ -84,7 +84,7 @@ public final class MemberPollLoop implements Runnable {
         this.sink = sink;
         this.poller = new MemberPoller(client, access.scheduler());
         this.locator = new MemberLocator(access, poller::poll, twins);
-        this.silentMembers = new SilentMembers(metrics, clock);
+        this.silentMembers = new UnresponsiveMembers(metrics, clock);
     }
 
     @Override

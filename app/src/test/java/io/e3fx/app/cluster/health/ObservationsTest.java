@@ -70,7 +70,7 @@ class ObservationsTest {
         alarms = List.of(new Alarm("id-b", Alarm.Kind.NOSPACE));
 
         assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
-                .containsExactly(new Finding.Alarmed(Alarm.Kind.NOSPACE, List.of("b")));
+                .containsExactly(new Finding.AlarmActive(Alarm.Kind.NOSPACE, List.of("b")));
     }
 
     @Test
@@ -79,7 +79,8 @@ class ObservationsTest {
         alarms = List.of(new Alarm("id-b", Alarm.Kind.CORRUPT));
 
         assertThat(poll(leader, member("b", LEADERLESS, 9))).containsExactly(new Finding.Isolated(List.of("b")));
-        assertThat(poll(member("b", LEADER, 9))).containsExactly(new Finding.Alarmed(Alarm.Kind.CORRUPT, List.of("b")));
+        assertThat(poll(member("b", LEADER, 9)))
+                .containsExactly(new Finding.AlarmActive(Alarm.Kind.CORRUPT, List.of("b")));
     }
 
     @Test
@@ -153,7 +154,7 @@ class ObservationsTest {
     @Test
     void reportsUnusedAdvertisedUrl() {
         assertThat(poll(routed(LEADER, MemberRoute.Kind.ENTERED, MemberRoute.Report.NONE)))
-                .containsExactly(new Finding.EnteredOnly(
+                .containsExactly(new Finding.AdvertisedUrlsUnreachable(
                         List.of("b"), List.of("https://b:2379"), List.of("http://localhost:2379")));
     }
 

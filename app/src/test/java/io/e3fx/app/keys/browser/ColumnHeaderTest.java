@@ -90,7 +90,7 @@ class ColumnHeaderTest {
 
     @Test
     void arrowKeysResizeColumnAndEnterFitsIt(FxRobot robot) {
-        ColumnGrip grip = grip(Column.TTL);
+        ColumnResizeHandle grip = grip(Column.TTL);
         double before = width(Column.TTL);
         robot.interact(grip::requestFocus);
         robot.push(KeyCode.LEFT).push(KeyCode.LEFT).push(KeyCode.RIGHT);
@@ -129,8 +129,8 @@ class ColumnHeaderTest {
     }
 
     private void drag(FxRobot robot, Column column, double distance) {
-        ColumnGrip grip = grip(column);
-        Point2D from = FxExtension.onFx(() -> grip.localToScene(ColumnGrip.WIDTH / 2, 5));
+        ColumnResizeHandle grip = grip(column);
+        Point2D from = FxExtension.onFx(() -> grip.localToScene(ColumnResizeHandle.WIDTH / 2, 5));
         robot.interact(() -> {
             grip.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, from, 0));
             grip.fireEvent(mouse(MouseEvent.MOUSE_DRAGGED, from, distance));
@@ -170,9 +170,9 @@ class ColumnHeaderTest {
         return names().label(column).getWidth();
     }
 
-    private ColumnGrip grip(Column column) {
+    private ColumnResizeHandle grip(Column column) {
         return header.lookupAll(".column-grip").stream()
-                .map(ColumnGrip.class::cast)
+                .map(ColumnResizeHandle.class::cast)
                 .filter(grip -> grip.column() == column)
                 .findFirst()
                 .orElseThrow();

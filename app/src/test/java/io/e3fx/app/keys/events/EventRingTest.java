@@ -26,7 +26,7 @@ class EventRingTest {
         ring.add(past(set("/app/a", 3)));
         ring.add(seen(set("/app/a", 3)));
         assertThat(keys()).containsExactly("/app/b 7", "/app/a 7", "/app/a 3");
-        assertThat(ring.newestFirst().stream().map(SeenEvent::seenAt))
+        assertThat(ring.newestFirst().stream().map(ObservedEvent::seenAt))
                 .containsExactly(Optional.empty(), Optional.of(NOW), Optional.of(NOW));
     }
 
@@ -95,11 +95,11 @@ class EventRingTest {
         return KeyNodes.set(KeyNodes.key(key, "v", index));
     }
 
-    private static SeenEvent seen(Event event) {
-        return new SeenEvent(event, Optional.of(NOW));
+    private static ObservedEvent seen(Event event) {
+        return new ObservedEvent(event, Optional.of(NOW));
     }
 
-    private static SeenEvent past(Event event) {
-        return new SeenEvent(event, Optional.empty());
+    private static ObservedEvent past(Event event) {
+        return new ObservedEvent(event, Optional.empty());
     }
 }

@@ -122,7 +122,7 @@ abstract class OperationsIT {
         other.set("/a/d/_hidden", "2");
         other.set("/a/l", "3", new Ttl.Seconds(300));
         TaskReport report = run(plan(Kind.MOVE), OnExisting.STOP, _ -> false);
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenRemain(Key.of("/a/d")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a/d")));
         assertThat(other.get("/b/d/k").value().value()).contains(Bytes.of("1"));
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
                 .isBetween(Duration.ofSeconds(280), Duration.ofSeconds(300));

@@ -243,8 +243,8 @@ class ConnectionCheckTest {
                 .isInstanceOfSatisfying(
                         CheckResult.Step.Warned.class,
                         warned -> assertThat(warned.finding())
-                                .isEqualTo(
-                                        new ConnectionFinding.MembersElsewhere(List.of(new ConnectionFinding.Elsewhere(
+                                .isEqualTo(new ConnectionFinding.MembersUnreachable(
+                                        List.of(new ConnectionFinding.UnreachableMember(
                                                 "two", Endpoint.parse("0.0.0.0:1"), Endpoint.parse("127.0.0.1:1"))))));
     }
 

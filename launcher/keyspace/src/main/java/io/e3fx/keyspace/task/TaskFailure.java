@@ -53,7 +53,7 @@ public sealed interface TaskFailure {
     }
 
     /** The directory is not empty although nothing is listed in it: hidden keys remain. */
-    record HiddenRemain(Key key) implements TaskFailure {}
+    record HiddenKeysRemain(Key key) implements TaskFailure {}
 
     /** The key expired before it was processed. */
     record Expired(Key key) implements TaskFailure {}
@@ -85,7 +85,7 @@ public sealed interface TaskFailure {
             case Changed _,
                     Exists _,
                     Blocked _,
-                    HiddenRemain _,
+                    HiddenKeysRemain _,
                     Expired _,
                     UnknownTtl _,
                     Permanent _,

@@ -49,7 +49,7 @@ public final class NodeWrites {
         Key key = failed.write().key();
         return switch (errorCode(failed.outcome())) {
             case ErrorCode.KEY_EXISTS -> new TaskFailure.Exists(key);
-            case ErrorCode.DIRECTORY_NOT_EMPTY -> new TaskFailure.HiddenRemain(key);
+            case ErrorCode.DIRECTORY_NOT_EMPTY -> new TaskFailure.HiddenKeysRemain(key);
             default -> MutationTask.failure(failed, wanted);
         };
     }

@@ -57,7 +57,7 @@ final class ExperimentJson {
         }
         return json.and(
                 switch (event) {
-                    case ExperimentEvent.Acting(var _, var action, var member) -> event(action, member);
+                    case ExperimentEvent.ActionStarted(var _, var action, var member) -> event(action, member);
                     case ExperimentEvent.Holding(var _, var remaining) ->
                         event("hold").with("millis", remaining.toMillis());
                     case ExperimentEvent.Observed observed ->

@@ -29,7 +29,7 @@ final class ExperimentText {
 
     static String event(ExperimentEvent event) {
         return switch (event) {
-            case ExperimentEvent.Acting(var _, var action, var member) -> action(action, member);
+            case ExperimentEvent.ActionStarted(var _, var action, var member) -> action(action, member);
             case ExperimentEvent.Holding(var _, var remaining) -> "Holding for " + time(remaining);
             case ExperimentEvent.Observed(var _, var observation, var _) -> observation(observation);
         };

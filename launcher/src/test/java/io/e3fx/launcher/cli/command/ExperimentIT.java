@@ -94,7 +94,8 @@ class ExperimentIT {
 
     @Test
     void rejectsClusterWithExistingFault() throws Exception {
-        cluster.orders().executeCommand(new ClusterCommand.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
+        cluster.commandReceiver()
+                .executeCommand(new ClusterCommand.Slow("etcd2", Duration.ofMillis(1), Duration.ofMinutes(5)));
         try {
             CommandRun runResult = run("kill-leader");
 
@@ -102,7 +103,7 @@ class ExperimentIT {
             assertThat(runResult.err()).contains("a fault is active on etcd2");
             assertThat(known.readStatus().quorum().running()).isEqualTo(3);
         } finally {
-            cluster.orders().executeCommand(new ClusterCommand.Heal(Optional.empty()));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Heal(Optional.empty()));
         }
     }
 
@@ -129,7 +130,7 @@ class ExperimentIT {
     @Test
     void ownerRestartsMemberAfterExperimentIsKilled() throws Exception {
         assertThat(cluster.quorum().running()).isEqualTo(3);
-        cluster.orders().executeCommand(new ClusterCommand.Kill("etcd3"));
+        cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");
 
         known.execute(new ClusterCommand.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());

@@ -77,10 +77,10 @@ class OwnershipIT {
                     .hasSize(3);
             assertThat(events).noneMatch(ClusterEvent.PortShifted.class::isInstance);
 
-            cluster.orders().executeCommand(new ClusterCommand.Kill("etcd2"));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd2"));
             assertThat(cluster.status("etcd2")).isInstanceOf(ProcessState.Failed.class);
             client.set("/kept", "by two");
-            assertThat(cluster.orders().executeCommand(new ClusterCommand.Start(List.of("etcd2"))))
+            assertThat(cluster.commandReceiver().executeCommand(new ClusterCommand.Start(List.of("etcd2"))))
                     .startsWith("etcd2 is ready at http://127.0.0.1:");
         }
     }
@@ -118,7 +118,7 @@ class OwnershipIT {
         MemberLayout member = cluster.layout().member("etcd1");
         ClientLimits impatient = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1));
         try (V2Client client = new V2Client(List.of(member.endpoint()), impatient)) {
-            cluster.orders().executeCommand(new ClusterCommand.Pause("etcd1"));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Pause("etcd1"));
             assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Paused.class);
             assertThatThrownBy(() -> client.get("/")).isInstanceOf(EtcdException.class);
 
@@ -127,12 +127,12 @@ class OwnershipIT {
             cluster = LocalCluster.open(folder, NodeRuntime.find(), events::add);
             assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Paused.class);
 
-            cluster.orders().executeCommand(new ClusterCommand.Resume("etcd1"));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Resume("etcd1"));
             cluster.awaitReady(TIMEOUT);
             assertThat(client.get("/").value().isDirectory()).isTrue();
 
-            cluster.orders().executeCommand(new ClusterCommand.Pause("etcd1"));
-            cluster.orders().executeCommand(new ClusterCommand.Stop("etcd1"));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Pause("etcd1"));
+            cluster.commandReceiver().executeCommand(new ClusterCommand.Stop("etcd1"));
             assertThat(cluster.status("etcd1")).isEqualTo(new ProcessState.Stopped());
         }
     }
@@ -140,7 +140,7 @@ class OwnershipIT {
     @Test
     void doesNotMistakeReusedPidForMember() throws Exception {
         cluster.keepRunning();
-        cluster.orders().executeCommand(new ClusterCommand.Stop("etcd2"));
+        cluster.commandReceiver().executeCommand(new ClusterCommand.Stop("etcd2"));
         cluster.close();
         ClusterFiles files = new ClusterFiles(folder);
         ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());

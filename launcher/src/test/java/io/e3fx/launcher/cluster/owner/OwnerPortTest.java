@@ -56,7 +56,7 @@ class OwnerPortTest {
         return "done: " + CommandCodec.format(command);
     }
 
-    static List<ClusterCommand> orders() {
+    static List<ClusterCommand> commands() {
         return List.of(
                 new ClusterCommand.Start(List.of("etcd1")),
                 new ClusterCommand.Start(List.of("etcd1", "etcd2", "etcd3")),
@@ -76,7 +76,7 @@ class OwnerPortTest {
     }
 
     @ParameterizedTest
-    @MethodSource("orders")
+    @MethodSource("commands")
     void deliversEveryCommandAndReturnsResponse(ClusterCommand command) throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 

@@ -1,6 +1,6 @@
 package io.e3fx.node.api.http;
 
-import io.e3fx.node.api.http.connection.DisconnectNotice;
+import io.e3fx.node.api.http.connection.DisconnectNotifier;
 import java.util.Optional;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
@@ -84,7 +84,7 @@ public final class StreamingResponse {
         }
 
         private void detectDisconnect() {
-            DisconnectNotice.of(exchange.request())
+            DisconnectNotifier.of(exchange.request())
                     .ifPresent(endPoint ->
                             endPoint.onDisconnect(() -> abort(new EofException("the client disconnected"))));
         }
@@ -106,7 +106,7 @@ public final class StreamingResponse {
             if (left != null) {
                 left.close();
             }
-            DisconnectNotice.of(exchange.request()).ifPresent(DisconnectNotice::stopDetecting);
+            DisconnectNotifier.of(exchange.request()).ifPresent(DisconnectNotifier::stopDetecting);
         }
     }
 }

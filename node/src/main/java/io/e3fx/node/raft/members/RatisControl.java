@@ -48,7 +48,7 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     @Override
     public VoterConfiguration configuration() {
         DivisionInfo info = division.get().getInfo();
-        // LeaderProof relies on these being read in this order: voters, role, term.
+        // LeadershipCheck relies on these being read in this order: voters, role, term.
         RaftConfiguration configuration = division.get().getRaftConf();
         long committed = division.get().getRaftLog().getLastCommittedIndex();
         return new VoterConfiguration(

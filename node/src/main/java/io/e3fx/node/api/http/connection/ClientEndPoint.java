@@ -13,9 +13,9 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /** The socket-level end point of a client connection, underneath TLS if that is used. Thread-safe. */
-public final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNotice {
+public final class ClientEndPoint extends SocketChannelEndPoint implements DisconnectNotifier {
     private final DisconnectWatch disconnectWatch;
-    private final HeldWrites writes = new HeldWrites(buffers -> super.flush(buffers));
+    private final WriteCoalescer writes = new WriteCoalescer(buffers -> super.flush(buffers));
     private volatile boolean isDrained;
 
     public ClientEndPoint(
@@ -25,7 +25,7 @@ public final class ClientEndPoint extends SocketChannelEndPoint implements Disco
     }
 
     /** Returns the write buffer of the socket underneath {@code endPoint}, which may be a TLS end point. */
-    public static HeldWrites writesBelow(EndPoint endPoint) {
+    public static WriteCoalescer writesBelow(EndPoint endPoint) {
         return endPoint instanceof EndPoint.Wrapper tls
                 ? writesBelow(tls.unwrap())
                 : ((ClientEndPoint) endPoint).writes;

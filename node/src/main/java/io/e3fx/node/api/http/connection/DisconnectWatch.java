@@ -48,7 +48,7 @@ final class DisconnectWatch {
         this.executor = executor;
     }
 
-    /** See {@link DisconnectNotice#onDisconnect}. */
+    /** See {@link DisconnectNotifier#onDisconnect}. */
     void begin(Runnable action) {
         Probe started = new Probe(action);
         synchronized (lock) {
@@ -57,7 +57,7 @@ final class DisconnectWatch {
         }
     }
 
-    /** See {@link DisconnectNotice#stopDetecting}. */
+    /** See {@link DisconnectNotifier#stopDetecting}. */
     void end() {
         synchronized (lock) {
             if (probe != null) {

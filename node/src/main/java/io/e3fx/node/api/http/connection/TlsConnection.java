@@ -30,7 +30,7 @@ public final class TlsConnection extends SslConnection {
     }
 
     /** The decrypted side of the connection, which HTTP uses. */
-    private final class Decrypted extends SslEndPoint implements DisconnectNotice {
+    private final class Decrypted extends SslEndPoint implements DisconnectNotifier {
         private final DisconnectWatch disconnectWatch =
                 new DisconnectWatch(this, buffer -> super.fill(buffer), getExecutor());
 

@@ -6,7 +6,7 @@ import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.connection.ClientCertificate;
 import io.e3fx.node.api.http.connection.ClientEndPoint;
-import io.e3fx.node.api.http.connection.HeldWrites;
+import io.e3fx.node.api.http.connection.WriteCoalescer;
 import io.e3fx.node.api.http.rpc.CallWire;
 import io.e3fx.node.api.http.rpc.LazyBytes;
 import java.util.List;
@@ -94,7 +94,7 @@ final class GrpcWire<Q extends Message, R extends Message> implements CallWire<Q
     @Override
     public void writeAndEnd(List<R> messages, CallStatus status, Callback callback) {
         var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
-        HeldWrites writes = ClientEndPoint.writesBelow(connection.getEndPoint());
+        WriteCoalescer writes = ClientEndPoint.writesBelow(connection.getEndPoint());
         writes.hold();
         try {
             CallWire.super.writeAndEnd(messages, status, callback);

@@ -6,7 +6,7 @@ import io.e3fx.node.api.http.LongAnswer;
 import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.StatusCode;
-import io.e3fx.node.api.http.connection.DisconnectNotice;
+import io.e3fx.node.api.http.connection.DisconnectNotifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -193,7 +193,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
         isWaiting = true;
         if (isHalfClosed && !detectsDisconnect) {
             detectsDisconnect = true;
-            DisconnectNotice.of(request)
+            DisconnectNotifier.of(request)
                     .ifPresent(client -> client.onDisconnect(() -> abort(new EofException("the client disconnected"))));
         }
         return Action.IDLE;
@@ -315,7 +315,7 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
             open.close();
         }
         if (detectsDisconnect) {
-            DisconnectNotice.of(request).ifPresent(DisconnectNotice::stopDetecting);
+            DisconnectNotifier.of(request).ifPresent(DisconnectNotifier::stopDetecting);
         }
         wire.release();
     }

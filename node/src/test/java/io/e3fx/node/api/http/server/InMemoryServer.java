@@ -6,7 +6,7 @@ import io.e3fx.node.api.http.ApiLimits;
 import io.e3fx.node.api.http.CallStatus;
 import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.connection.ClientConnection;
-import io.e3fx.node.api.http.connection.DisconnectNotice;
+import io.e3fx.node.api.http.connection.DisconnectNotifier;
 import io.e3fx.node.api.http.gateway.Gateway;
 import io.e3fx.node.api.http.grpc.GrpcFrames;
 import io.e3fx.node.api.http.grpc.InMemoryCall;
@@ -112,7 +112,7 @@ public final class InMemoryServer implements AutoCloseable {
     }
 
     /** The server's end of a connection, which parses what is written to it. */
-    private final class Link extends ByteArrayEndPoint implements DisconnectNotice, HttpParser.ResponseHandler {
+    private final class Link extends ByteArrayEndPoint implements DisconnectNotifier, HttpParser.ResponseHandler {
         private final HttpParser parser = new HttpParser(this);
         private final Map<String, List<String>> headers = new HashMap<>();
         private final HttpSink sink;

@@ -153,7 +153,7 @@ public final class ConnectionOptions {
         }
         return debug
                 ? options.withListener(
-                        (method, url, body) -> console.err().println(DebugCurlLine.of(method, url, body)))
+                        (method, url, body) -> console.err().println(DebugCurlCommand.of(method, url, body)))
                 : options;
     }
 

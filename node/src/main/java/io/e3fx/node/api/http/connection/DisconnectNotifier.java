@@ -5,17 +5,17 @@ import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.server.Request;
 
 /** A connection that can detect a client disconnect while a request is in progress. Thread-safe. */
-public interface DisconnectNotice {
+public interface DisconnectNotifier {
 
     /**
      * Returns the request's connection. Empty if its end point does not support detection, and for HTTP/2, which keeps
      * reading and notifies its requests itself.
      */
-    static Optional<DisconnectNotice> of(Request request) {
+    static Optional<DisconnectNotifier> of(Request request) {
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
             return Optional.empty();
         }
-        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof DisconnectNotice notice
+        return request.getConnectionMetaData().getConnection().getEndPoint() instanceof DisconnectNotifier notice
                 ? Optional.of(notice)
                 : Optional.empty();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A column's resize handle. Dragging or the arrow keys move it; a double click or Enter fits the column to its
  * contents.
  */
-final class ColumnGrip extends Region {
+final class ColumnResizeHandle extends Region {
 
     /** Wide enough to hit with the mouse. */
     static final double WIDTH = 9;
@@ -48,7 +48,8 @@ final class ColumnGrip extends Region {
      * @param resize receives the requested width
      * @param fitting supplies the width that the column's contents need
      */
-    ColumnGrip(Column column, ColumnsLine names, Consumer<Double> resize, Supplier<Double> fitting, Texts texts) {
+    ColumnResizeHandle(
+            Column column, ColumnsLine names, Consumer<Double> resize, Supplier<Double> fitting, Texts texts) {
         this.column = column;
         this.names = names;
         this.resize = resize;

@@ -4,9 +4,9 @@ import java.net.URI;
 import java.util.Optional;
 
 /** Formats a request as the curl command that {@code --debug} prints. */
-final class DebugCurlLine {
+final class DebugCurlCommand {
 
-    private DebugCurlLine() {}
+    private DebugCurlCommand() {}
 
     static String of(String method, URI url, Optional<String> body) {
         String data = body.map(text -> " -d \"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"")

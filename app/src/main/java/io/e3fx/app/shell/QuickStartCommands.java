@@ -13,14 +13,14 @@ import java.util.Base64;
 import java.util.List;
 
 /** Example shell commands that write and read a key, short enough to type by hand. Stateless. */
-final class FirstSteps {
+final class QuickStartCommands {
 
     private static final String KEY = "hello";
 
     /** etcdctl's default endpoint. */
     private static final String DEFAULT_AUTHORITY = "127.0.0.1:2379";
 
-    private FirstSteps() {}
+    private QuickStartCommands() {}
 
     static List<String> lines(ApiVersion api, Endpoint member) {
         return switch (api) {

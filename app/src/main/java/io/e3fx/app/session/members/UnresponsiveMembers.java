@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
  * Classifies unresponsive members as down or merely unreachable, based on what a responding member reports about them.
  * Used by one thread.
  */
-final class SilentMembers {
+final class UnresponsiveMembers {
 
     private final PeerConnections peers;
     private final InstantSource clock;
     private final Map<String, Instant> downSince = new HashMap<>();
 
-    SilentMembers(PeerConnections.Metrics metrics, InstantSource clock) {
+    UnresponsiveMembers(PeerConnections.Metrics metrics, InstantSource clock) {
         this.peers = new PeerConnections(metrics, clock);
         this.clock = clock;
     }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses a curl command into an etcd request. Runs nothing and reads no files. Confined to one thread. */
-public final class CurlLine {
+public final class CurlParser {
 
     /** The result of parsing. Immutable. */
     public sealed interface Result {
@@ -112,7 +112,7 @@ public final class CurlLine {
     private boolean isHead;
     private boolean isJson;
 
-    private CurlLine(List<String> words) {
+    private CurlParser(List<String> words) {
         this.words = words;
     }
 
@@ -127,7 +127,7 @@ public final class CurlLine {
                 return new Result.Invalid(stripped.isEmpty() ? Reason.EMPTY : Reason.NOT_CURL, "");
             }
             ShellWords.Command command = ShellWords.split(stripped.substring(curl.end()));
-            CurlLine reader = new CurlLine(new ArrayList<>(command.words()));
+            CurlParser reader = new CurlParser(new ArrayList<>(command.words()));
             if (command.isRedirected()) {
                 reader.notes.add(Note.OUTPUT);
             }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class HeldWritesTest {
+class WriteCoalescerTest {
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
-    private final HeldWrites writes = new HeldWrites(this::write);
+    private final WriteCoalescer writes = new WriteCoalescer(this::write);
     private int freeBytes = Integer.MAX_VALUE;
     private int socketWrites;
 
@@ -46,11 +46,11 @@ class HeldWritesTest {
     @Test
     void holdsNoMoreThanLimit() throws IOException {
         writes.hold();
-        assertThat(writes.flush(ByteBuffer.allocate(HeldWrites.MAX_BYTES))).isTrue();
+        assertThat(writes.flush(ByteBuffer.allocate(WriteCoalescer.MAX_BYTES))).isTrue();
         assertThat(received.size()).isZero();
 
         assertThat(writes.flush(text("x"))).isTrue();
-        assertThat(received.size()).isEqualTo(HeldWrites.MAX_BYTES + 1);
+        assertThat(received.size()).isEqualTo(WriteCoalescer.MAX_BYTES + 1);
     }
 
     @Test
@@ -69,7 +69,7 @@ class HeldWritesTest {
 
     @Test
     void nextWriteReportsFailureOfHeldWrite() throws IOException {
-        HeldWrites broken = new HeldWrites(_ -> {
+        WriteCoalescer broken = new WriteCoalescer(_ -> {
             throw new IOException("reset");
         });
         broken.hold();

@@ -6,11 +6,11 @@ import java.time.Duration;
 import javafx.geometry.Point2D;
 import org.junit.jupiter.api.Test;
 
-class DragDepartureTest {
+class DragExitDetectorTest {
     private static final Point2D INSIDE = new Point2D(100, 100);
     private static final Point2D BESIDE = new Point2D(104, 100);
 
-    private final DragDeparture departure = new DragDeparture();
+    private final DragExitDetector departure = new DragExitDetector();
 
     @Test
     void detectsDragOntoAnotherWindowQuickly() {
@@ -38,7 +38,7 @@ class DragDepartureTest {
     }
 
     private boolean leavesWithin(Duration time) {
-        for (long polls = time.dividedBy(DragDeparture.INTERVAL); polls > 0; polls--) {
+        for (long polls = time.dividedBy(DragExitDetector.INTERVAL); polls > 0; polls--) {
             if (departure.poll()) {
                 return true;
             }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Coalesces small socket writes between {@link #hold} and {@link #release}. Held bytes are always sent before later
  * ones. Thread-safe.
  */
-public final class HeldWrites {
+public final class WriteCoalescer {
     static final int MAX_BYTES = 4 << 10;
 
     /** Space for the trailers that follow a response. */
@@ -27,7 +27,7 @@ public final class HeldWrites {
     private int holders;
     private @Nullable ByteBuffer held;
 
-    HeldWrites(Socket socket) {
+    WriteCoalescer(Socket socket) {
         this.socket = socket;
     }
 

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class SilentMembersTest {
+class UnresponsiveMembersTest {
 
     private static final String CONNECTED = "etcd_network_active_peers{Local=\"a\",Remote=\"b\"} 1\n";
     private static final String DISCONNECTED = "etcd_network_active_peers{Local=\"a\",Remote=\"b\"} 0\n";
@@ -30,7 +30,7 @@ class SilentMembersTest {
     private int readCount;
     private Optional<Endpoint> lastAddress = Optional.empty();
     private Kind route = Kind.ADVERTISED;
-    private final SilentMembers members = new SilentMembers(
+    private final UnresponsiveMembers members = new UnresponsiveMembers(
             _ -> {
                 readCount++;
                 return Optional.of(metrics);

@@ -6,19 +6,19 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LogEndTest {
+class LogBufferTest {
 
-    private static final String LONG = "x".repeat(LogEnd.MAX_CHARACTERS / 2);
+    private static final String LONG = "x".repeat(LogBuffer.MAX_CHARACTERS / 2);
 
     @Test
     void appendsNewLines() {
-        assertThat(LogEnd.EMPTY.with(List.of("a", "b")).with(List.of("c")).text())
+        assertThat(LogBuffer.EMPTY.with(List.of("a", "b")).with(List.of("c")).text())
                 .isEqualTo("a\nb\nc\n");
     }
 
     @Test
     void dropsOldestWholeLinesOverLimit() {
-        assertThat(LogEnd.EMPTY
+        assertThat(LogBuffer.EMPTY
                         .with(List.of("first " + LONG, "second"))
                         .with(List.of(LONG))
                         .text())
@@ -27,8 +27,8 @@ class LogEndTest {
 
     @Test
     void keepsEndOfOversizedLine() {
-        assertThat(LogEnd.EMPTY.with(List.of(LONG + LONG + "end")).text())
-                .hasSize(LogEnd.MAX_CHARACTERS)
+        assertThat(LogBuffer.EMPTY.with(List.of(LONG + LONG + "end")).text())
+                .hasSize(LogBuffer.MAX_CHARACTERS)
                 .endsWith("xend\n");
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The voters that formed the majority in the previous check are queried first. If they disagree or are slow, the
  * remaining voters are queried too. Thread-safe and non-blocking.
  */
-final class LeaderProof {
+final class LeadershipCheck {
     private final MemberId self;
     private final Supplier<VoterConfiguration> configuration;
     private final Peers peers;
@@ -38,7 +38,7 @@ final class LeaderProof {
         void ifSlow(CompletableFuture<?> proof, Runnable action);
     }
 
-    LeaderProof(MemberId self, Supplier<VoterConfiguration> configuration, Peers peers) {
+    LeadershipCheck(MemberId self, Supplier<VoterConfiguration> configuration, Peers peers) {
         this.self = self;
         this.configuration = configuration;
         this.peers = peers;

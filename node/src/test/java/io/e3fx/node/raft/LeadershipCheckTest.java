@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class LeaderProofTest {
+class LeadershipCheckTest {
     private static final long TERM = 7;
     private static final MemberId A = new MemberId(1);
     private static final MemberId B = new MemberId(2);
@@ -27,7 +27,7 @@ class LeaderProofTest {
     private final Map<MemberId, CompletableFuture<Term>> probed = new HashMap<>();
     private VoterConfiguration voters = leading(Set.of(A, B, C), Set.of());
     private Runnable whenSlow = () -> {};
-    private final LeaderProof leader = new LeaderProof(A, () -> voters, new LeaderProof.Peers() {
+    private final LeadershipCheck leader = new LeadershipCheck(A, () -> voters, new LeadershipCheck.Peers() {
         @Override
         public CompletableFuture<Term> term(MemberId voter) {
             return probed.computeIfAbsent(voter, _ -> new CompletableFuture<>());

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param seenAt when the app received it; absent if it was read from the cluster's history
  */
-public record SeenEvent(Event event, Optional<Instant> seenAt) {
+public record ObservedEvent(Event event, Optional<Instant> seenAt) {
 
     /** The kind of change, as presented to the user. */
     public enum Kind {

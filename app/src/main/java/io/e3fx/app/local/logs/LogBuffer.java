@@ -7,23 +7,23 @@ import java.util.List;
  *
  * @param text whole lines, each ending in a newline
  */
-record LogEnd(String text) {
+record LogBuffer(String text) {
 
     /** Several thousand lines; a member's log itself has at most 4 MiB. */
     static final int MAX_CHARACTERS = 500_000;
 
-    static final LogEnd EMPTY = new LogEnd("");
+    static final LogBuffer EMPTY = new LogBuffer("");
 
     /** Appends the lines, and drops the oldest ones if the limit is exceeded. */
-    LogEnd with(List<String> lines) {
+    LogBuffer with(List<String> lines) {
         if (lines.isEmpty()) {
             return this;
         }
         String all = text + String.join("\n", lines) + "\n";
         if (all.length() <= MAX_CHARACTERS) {
-            return new LogEnd(all);
+            return new LogBuffer(all);
         }
         int cut = all.indexOf('\n', all.length() - MAX_CHARACTERS - 1) + 1;
-        return new LogEnd(all.substring(cut == all.length() ? cut - MAX_CHARACTERS : cut));
+        return new LogBuffer(all.substring(cut == all.length() ? cut - MAX_CHARACTERS : cut));
     }
 }

@@ -29,7 +29,7 @@ import javafx.util.Duration;
  * The training run for the AOT cache: starts a cluster, loads the samples, and opens a key through both APIs. The JVM
  * records the classes that are loaded, and the cache halves the startup time (packaging/start.sh).
  */
-public final class Rehearsal extends Application {
+public final class AotTrainingRun extends Application {
 
     private static final Key KEY = Key.of("/config/checkout/database");
     private static final Duration PERIOD = Duration.millis(50);
@@ -45,11 +45,11 @@ public final class Rehearsal extends Application {
     private final Queue<Step> steps = new ArrayDeque<>();
 
     /** Called by JavaFX. */
-    public Rehearsal() {}
+    public AotTrainingRun() {}
 
     /** Takes an empty folder as its argument. Exits with status 1 if the steps do not finish in time. */
     public static void main(String[] arguments) {
-        Application.launch(Rehearsal.class, arguments);
+        Application.launch(AotTrainingRun.class, arguments);
     }
 
     /** Creates the cluster in advance, because the Start button would use etcd's default ports. */

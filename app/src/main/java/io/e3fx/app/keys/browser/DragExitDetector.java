@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * is released where nothing accepts it. Nor does the pointer's position, because another window may cover ours. Points are in
  * screen coordinates. Not thread-safe.
  */
-final class DragDeparture {
+final class DragExitDetector {
 
     /** How often {@link #poll} is called. */
     static final Duration INTERVAL = Duration.ofMillis(40);

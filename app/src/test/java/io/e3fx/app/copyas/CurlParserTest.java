@@ -2,9 +2,9 @@ package io.e3fx.app.copyas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.copyas.CurlLine.Note;
-import io.e3fx.app.copyas.CurlLine.Reason;
-import io.e3fx.app.copyas.CurlLine.Result;
+import io.e3fx.app.copyas.CurlParser.Note;
+import io.e3fx.app.copyas.CurlParser.Reason;
+import io.e3fx.app.copyas.CurlParser.Result;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CurlLineTest {
+class CurlParserTest {
 
     private static final ApiRequests V3 = new ApiRequests(ApiVersion.V3);
 
@@ -69,7 +69,7 @@ class CurlLineTest {
 
     @Test
     void reportsLonePercentSign() {
-        assertThat(CurlLine.parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
+        assertThat(CurlParser.parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
                 .isEqualTo(new Result.Invalid(Reason.PERCENT, "value=100% sure"));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=100%'"))
                 .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "100%"));
@@ -103,14 +103,14 @@ class CurlLineTest {
 
     @Test
     void reportsIgnoredOptions() {
-        Result.Parsed parsed = (Result.Parsed) CurlLine.parse(
+        Result.Parsed parsed = (Result.Parsed) CurlParser.parse(
                 "curl --cacert ca.pem -u root:secret -o out -H 'X-A: b'" + " https://10.0.0.7:2379/v2/keys/");
         assertThat(parsed.notes()).containsExactlyInAnyOrder(Note.TLS, Note.USER, Note.OUTPUT, Note.HEADER);
         assertThat(parsed.host()).isEqualTo("10.0.0.7:2379");
         assertThat(parsed.toString()).doesNotContain("secret");
-        Result.Parsed piped = (Result.Parsed) CurlLine.parse("curl h/v2/keys/a | jq .");
+        Result.Parsed piped = (Result.Parsed) CurlParser.parse("curl h/v2/keys/a | jq .");
         assertThat(piped.notes()).containsExactly(Note.OUTPUT);
-        Result.Parsed inUrl = (Result.Parsed) CurlLine.parse("curl http://root:secret@10.0.0.7:2379/v2/keys/a");
+        Result.Parsed inUrl = (Result.Parsed) CurlParser.parse("curl http://root:secret@10.0.0.7:2379/v2/keys/a");
         assertThat(inUrl.notes()).containsExactly(Note.USER);
         assertThat(inUrl.toString()).doesNotContain("secret");
     }
@@ -141,7 +141,7 @@ class CurlLineTest {
                 "curl \"h/v2/keys/a|SHELL",
             })
     void rejectsUnsupportedCommandWithReason(String line, Reason reason) {
-        assertThat(CurlLine.parse(line))
+        assertThat(CurlParser.parse(line))
                 .isInstanceOfSatisfying(
                         Result.Invalid.class,
                         wrong -> assertThat(wrong.reason()).isEqualTo(reason));
@@ -149,7 +149,7 @@ class CurlLineTest {
 
     @Test
     void rejectsOversizedCommand() {
-        assertThat(CurlLine.parse("curl " + "a".repeat(CurlLine.MAX_LENGTH)))
+        assertThat(CurlParser.parse("curl " + "a".repeat(CurlParser.MAX_LENGTH)))
                 .isEqualTo(new Result.Invalid(Reason.TOO_LONG, ""));
     }
 
@@ -162,7 +162,7 @@ class CurlLineTest {
                 new Ttl.Seconds(5),
                 Guard.modRevision(7)));
         String line = new RequestText(Endpoint.parse("http://h:1")).curl(request);
-        assertThat(CurlLine.parse(line))
+        assertThat(CurlParser.parse(line))
                 .isInstanceOfSatisfying(
                         Result.Parsed.class,
                         parsed -> assertThat(parsed.request()).isEqualTo(request));
@@ -180,7 +180,7 @@ class CurlLineTest {
     }
 
     private static RawRequest request(String line) {
-        assertThat(CurlLine.parse(line)).isInstanceOf(Result.Parsed.class);
-        return ((Result.Parsed) CurlLine.parse(line)).request();
+        assertThat(CurlParser.parse(line)).isInstanceOf(Result.Parsed.class);
+        return ((Result.Parsed) CurlParser.parse(line)).request();
     }
 }

@@ -9,7 +9,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** Presents one certificate on the sockets that this member accepts, and another on those that it opens. */
-final class KeysByRole extends X509ExtendedKeyManager {
+final class ClientServerKeyManager extends X509ExtendedKeyManager {
     /**
      * A prefix for the aliases of {@link #client}, which could otherwise collide with the aliases of {@link #server}.
      */
@@ -18,7 +18,7 @@ final class KeysByRole extends X509ExtendedKeyManager {
     private final X509ExtendedKeyManager server;
     private final X509ExtendedKeyManager client;
 
-    KeysByRole(X509ExtendedKeyManager server, X509ExtendedKeyManager client) {
+    ClientServerKeyManager(X509ExtendedKeyManager server, X509ExtendedKeyManager client) {
         this.server = server;
         this.client = client;
     }

@@ -6,21 +6,22 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import org.junit.jupiter.api.Test;
 
-class FirstStepsTest {
+class QuickStartCommandsTest {
 
     @Test
     void passesEndpointsFlagOnlyForNonDefaultAddress() {
-        assertThat(FirstSteps.lines(ApiVersion.V3, Endpoint.parse("http://127.0.0.1:2379")))
+        assertThat(QuickStartCommands.lines(ApiVersion.V3, Endpoint.parse("http://127.0.0.1:2379")))
                 .contains("etcdctl put hello world", "etcdctl get hello");
-        assertThat(FirstSteps.lines(ApiVersion.V3, Endpoint.parse("http://127.0.0.1:2389")))
+        assertThat(QuickStartCommands.lines(ApiVersion.V3, Endpoint.parse("http://127.0.0.1:2389")))
                 .contains("etcdctl --endpoints 127.0.0.1:2389 get hello");
     }
 
     @Test
     void includesCurlCommandForEachApi() {
         Endpoint member = Endpoint.parse("http://127.0.0.1:2379");
-        assertThat(FirstSteps.lines(ApiVersion.V3, member))
+        assertThat(QuickStartCommands.lines(ApiVersion.V3, member))
                 .contains("curl http://127.0.0.1:2379/v3/kv/range -d '{\"key\":\"aGVsbG8=\"}'");
-        assertThat(FirstSteps.lines(ApiVersion.V2, member)).contains("curl -L http://127.0.0.1:2379/v2/keys/hello");
+        assertThat(QuickStartCommands.lines(ApiVersion.V2, member))
+                .contains("curl -L http://127.0.0.1:2379/v2/keys/hello");
     }
 }

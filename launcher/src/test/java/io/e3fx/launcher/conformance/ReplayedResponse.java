@@ -6,9 +6,9 @@ import io.e3fx.launcher.conformance.WireClient.Head;
 import java.util.List;
 
 /** The outcome of a replayed request. */
-sealed interface PlayedResponse {
+sealed interface ReplayedResponse {
     /** A complete response. */
-    record Whole(Head head, byte[] body) implements PlayedResponse {
+    record Whole(Head head, byte[] body) implements ReplayedResponse {
         /** Decodes the body, replacing invalid UTF-8 with U+FFFD. */
         String text() {
             return new String(body, UTF_8);
@@ -20,8 +20,8 @@ sealed interface PlayedResponse {
      *
      * @param closed whether the server has ended the response
      */
-    record Lines(Head head, List<String> lines, boolean closed) implements PlayedResponse {}
+    record Lines(Head head, List<String> lines, boolean closed) implements ReplayedResponse {}
 
     /** No response was received. */
-    record None(String reason) implements PlayedResponse {}
+    record None(String reason) implements ReplayedResponse {}
 }

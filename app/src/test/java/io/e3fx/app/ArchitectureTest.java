@@ -79,7 +79,7 @@ class ArchitectureTest {
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
                 local.experiments local.logs page session.. shell.settings ssh ui ui.value
             ssh:
-            ui:
+            ui: session.connection
             ui.diff: format format.kubernetes ui ui.text
             ui.text: format.kubernetes ui
             ui.value: format format.kubernetes ui ui.text

@@ -1,15 +1,35 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.client.EtcdException;
+import io.e3fx.icons.Icon;
+
 /**
  * The parts of a cluster's page that its tools can use.
  *
  * @param safeguard must be consulted before changes
  * @param host the enclosing window
+ * @param scope is closed with the page
  */
-public record Page(ShownCluster cluster, Safeguard safeguard, PageContext context, PageHost host) {
+public record Page(ShownCluster cluster, Safeguard safeguard, PageContext context, PageHost host, Subscriptions scope) {
 
     /** A text in the user's language. */
     public String text(String name, Object... facts) {
         return context.texts().get(name, facts);
+    }
+
+    public Controls controls(String feature) {
+        return new Controls(context.texts(), feature);
+    }
+
+    public Form form(Icon icon, String name, Object... facts) {
+        return new Form(host.window(), icon, context.texts(), name, facts);
+    }
+
+    /** Says what failed, why, and what to do. */
+    public String describe(EtcdException failure) {
+        return context.failureMessages().apply(failure);
     }
 }

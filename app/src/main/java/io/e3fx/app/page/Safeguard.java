@@ -4,7 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
@@ -12,7 +12,6 @@ import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRequests;
 import java.util.List;
-import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.control.Button;
@@ -183,17 +182,9 @@ public final class Safeguard {
     }
 
     private void confirmLift() {
-        var prompt = new ConfirmDialog.Prompt(
-                Icon.WARNING,
-                text("readOnly.lift.title"),
-                text("readOnly.lift.sentence", address),
-                text("readOnly.allow"),
-                ConfirmDialog.Tone.DANGER);
-        new ConfirmDialog(host.window(), prompt, context.texts(), done -> {
-                    cluster.kubernetesGuard().lift();
-                    done.accept(Optional.empty());
-                })
-                .show();
+        new Form(host.window(), Icon.WARNING, context.texts(), "readOnly.lift", address)
+                .destructive()
+                .confirm(cluster.kubernetesGuard()::lift);
     }
 
     /** Updates the banners. The read-only banner takes precedence over the Kubernetes guard's. */

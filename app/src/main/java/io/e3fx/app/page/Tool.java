@@ -10,5 +10,5 @@ public interface Tool extends AutoCloseable {
     void addTo(CommandTable commands, ToolPanes panes);
 
     @Override
-    void close();
+    default void close() {}
 }

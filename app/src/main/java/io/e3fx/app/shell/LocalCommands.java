@@ -9,7 +9,7 @@ import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
@@ -111,23 +111,15 @@ final class LocalCommands implements LocalClustersView.Actions {
     @Override
     public void delete(LocalClusters.Known known) {
         String name = known.name();
-        new ConfirmDialog(
-                        host.window(),
-                        new ConfirmDialog.Prompt(
-                                Icon.DELETE,
-                                texts.get("deleteCluster.title", name),
-                                texts.get("deleteCluster.sentence", known.folder()),
-                                texts.get("deleteCluster.action", name),
-                                ConfirmDialog.Tone.DANGER),
-                        texts,
-                        done -> clusters.delete(known, problem -> {
-                            if (problem.isEmpty()) {
-                                place.close(title(clusters.named(name)));
-                                host.toast(texts.get("deleteCluster.done", name));
-                            }
-                            done.accept(problem);
-                        }))
-                .show();
+        new Form(host.window(), Icon.DELETE, texts, "deleteCluster", name, known.folder())
+                .destructive()
+                .submit(done -> clusters.delete(known, problem -> {
+                    if (problem.isEmpty()) {
+                        place.close(title(clusters.named(name)));
+                        host.toast(texts.get("deleteCluster.done", name));
+                    }
+                    done.accept(problem);
+                }));
     }
 
     private String title(LocalViewModel cluster) {

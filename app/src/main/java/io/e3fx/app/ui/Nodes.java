@@ -4,17 +4,22 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SplitPane;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /** Factories for the small controls that all pages use, with their accessible names. */
 public final class Nodes {
@@ -75,11 +80,49 @@ public final class Nodes {
         return item;
     }
 
+    public static HBox row(String styleClass, Node... children) {
+        HBox row = new HBox(children);
+        row.setAlignment(Pos.CENTER_LEFT);
+        row.getStyleClass().add(styleClass);
+        return row;
+    }
+
+    public static VBox column(String styleClass, Node... children) {
+        VBox column = new VBox(children);
+        column.getStyleClass().add(styleClass);
+        return column;
+    }
+
+    /** Gives the node the free space of its row or column. */
+    public static <T extends Node> T grow(T node) {
+        HBox.setHgrow(node, Priority.ALWAYS);
+        VBox.setVgrow(node, Priority.ALWAYS);
+        return node;
+    }
+
     /** A region that fills the free width of an {@code HBox}. */
     public static Region spacer() {
         Region spacer = new Region();
         HBox.setHgrow(spacer, Priority.ALWAYS);
         return spacer;
+    }
+
+    /** A list that takes the given share of the width, with the details of its selection on the right. */
+    public static SplitPane masterDetail(Region master, Region detail, double share) {
+        SplitPane split = new SplitPane(master, detail);
+        split.setDividerPositions(share);
+        List.of(split, master, detail).forEach(part -> part.setMinHeight(0));
+        return split;
+    }
+
+    /** Runs the action instead of the node's own handling of a key. */
+    public static void onKey(Node node, KeyCode key, Runnable action) {
+        node.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == key) {
+                press.consume();
+                action.run();
+            }
+        });
     }
 
     /** Makes the node visible and managed only while the condition holds. */

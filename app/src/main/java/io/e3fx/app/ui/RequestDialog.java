@@ -139,10 +139,7 @@ public abstract class RequestDialog {
 
     /** A paragraph that wraps. */
     public static Label message(String text) {
-        Label label = Nodes.label(text, "dialog-sentence");
-        label.setWrapText(true);
-        label.setMinHeight(Label.USE_PREF_SIZE);
-        return label;
+        return Nodes.paragraph(text, "dialog-sentence");
     }
 
     /** An input with its name above it. */
@@ -150,9 +147,7 @@ public abstract class RequestDialog {
         Label label = Nodes.label(name, "field-name");
         label.setLabelFor(input);
         input.setAccessibleText(name);
-        VBox field = new VBox(label, input);
-        field.getStyleClass().add("field");
-        return field;
+        return Nodes.column("field", label, input);
     }
 
     public final void close() {

@@ -2,15 +2,33 @@ package io.e3fx.app.ui;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
-/** Collects subscriptions and cancels them in reverse order when closed. Confined to the FX thread. */
+/**
+ * The lifecycle scope of a page or dialog: its listeners and resources, which are released in reverse order when it
+ * closes. Confined to the FX thread.
+ */
 public final class Subscriptions implements AutoCloseable {
 
     private final Deque<Subscription> opened = new ArrayDeque<>();
 
     public void add(Subscription subscription) {
         opened.push(subscription);
+    }
+
+    /** Passes the value to the listener now and after each change. */
+    public <T> void watch(ObservableValue<T> value, Consumer<? super T> listener) {
+        add(value.subscribe(listener));
+    }
+
+    /** Runs the action now and after each change of any value. */
+    public void onChange(Runnable action, ObservableValue<?>... values) {
+        for (ObservableValue<?> value : values) {
+            add(value.subscribe((_, _) -> action.run()));
+        }
+        action.run();
     }
 
     @Override

@@ -56,6 +56,10 @@ public final class Texts implements Messages {
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
     }
 
+    boolean has(String name) {
+        return bundle.containsKey(name);
+    }
+
     /** Joins the non-empty sentences with the language's sentence separator. */
     public String join(String... parts) {
         return join(Stream.of(parts));

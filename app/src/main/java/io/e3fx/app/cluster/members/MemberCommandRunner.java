@@ -1,6 +1,6 @@
 package io.e3fx.app.cluster.members;
 
-import io.e3fx.app.ui.ConfirmDialog;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -51,14 +51,14 @@ final class MemberCommandRunner {
             case HEAL -> heal(member);
             case LOG -> showLog.accept(member);
             case WIPE ->
-                confirm(
-                        prompt("wipeMember", Icon.REFRESH, ConfirmDialog.Tone.DANGER, member),
-                        new ClusterCommand.Wipe(member));
+                form("wipeMember", Icon.REFRESH, member)
+                        .destructive()
+                        .confirm(() -> send(new ClusterCommand.Wipe(member)));
             case REMOVE -> {
                 int left = size() - 1;
-                confirm(
-                        prompt("removeMember", Icon.DELETE, ConfirmDialog.Tone.DANGER, member, left, majority(left)),
-                        new ClusterCommand.Remove(member));
+                form("removeMember", Icon.DELETE, member, left, majority(left))
+                        .destructive()
+                        .confirm(() -> send(new ClusterCommand.Remove(member)));
             }
         }
     }
@@ -66,9 +66,7 @@ final class MemberCommandRunner {
     /** Adds a member, after a confirmation. */
     void add() {
         int next = size() + 1;
-        confirm(
-                prompt("addMember", Icon.ADD, ConfirmDialog.Tone.NEUTRAL, next, majority(next)),
-                new ClusterCommand.Add(Optional.empty()));
+        form("addMember", Icon.ADD, next, majority(next)).confirm(() -> send(new ClusterCommand.Add(Optional.empty())));
     }
 
     void heal(String member) {
@@ -93,21 +91,7 @@ final class MemberCommandRunner {
         return members / 2 + 1;
     }
 
-    private ConfirmDialog.Prompt prompt(String name, Icon icon, ConfirmDialog.Tone tone, Object... facts) {
-        return new ConfirmDialog.Prompt(
-                icon,
-                texts.get(name + ".title", facts),
-                texts.get(name + ".sentence", facts),
-                texts.get(name + ".action", facts),
-                tone);
-    }
-
-    /** The dialog closes without waiting: the cards show the progress, and the main window reports any error. */
-    private void confirm(ConfirmDialog.Prompt prompt, ClusterCommand confirmed) {
-        new ConfirmDialog(window.get(), prompt, texts, done -> {
-                    done.accept(Optional.empty());
-                    send(confirmed);
-                })
-                .show();
+    private Form form(String name, Icon icon, Object... facts) {
+        return new Form(window.get(), icon, texts, name, facts);
     }
 }

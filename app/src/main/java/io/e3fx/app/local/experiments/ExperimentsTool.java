@@ -9,7 +9,6 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Banner;
-import io.e3fx.app.ui.ConfirmDialog;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
@@ -126,16 +125,8 @@ public final class ExperimentsTool implements Tool {
             run.run();
             return;
         }
-        ConfirmDialog.Prompt prompt = new ConfirmDialog.Prompt(
-                Icon.DELETE,
-                texts.get("wipe.title"),
-                texts.get("wipe.sentence"),
-                texts.name(experiment),
-                ConfirmDialog.Tone.DANGER);
-        new ConfirmDialog(page.host().window(), prompt, texts.texts(), done -> {
-                    done.accept(Optional.empty());
-                    run.run();
-                })
-                .show();
+        page.form(Icon.DELETE, "experiments.wipe", texts.name(experiment))
+                .destructive()
+                .confirm(run);
     }
 }

@@ -103,7 +103,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Settings.Dividers dividers = settingsStore.settings().dividers();
         getStyleClass().add("workspace");
         safeguard = new Safeguard(cluster, context, host);
-        Page page = new Page(cluster, safeguard, context, host);
+        Page page = new Page(cluster, safeguard, context, host, subscriptions);
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);

@@ -1,0 +1,151 @@
+package io.e3fx.app.ui;
+
+import atlantafx.base.controls.CustomTextField;
+import atlantafx.base.theme.Styles;
+import io.e3fx.icons.Icon;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import javafx.beans.property.BooleanProperty;
+import javafx.collections.FXCollections;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Control;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.util.StringConverter;
+
+/**
+ * Creates the controls of one feature, each from a single name. In the feature {@code leases}, the control {@code keep}
+ * has the ID {@code leases-keep}, the label or accessible name {@code leases.keep} from the bundle, and the tooltip
+ * {@code leases.keep.tooltip} if the bundle has one.
+ */
+public record Controls(Texts texts, String feature) {
+
+    public String text(String name, Object... arguments) {
+        return texts.get(feature + "." + name, arguments);
+    }
+
+    /** Gives a node only its ID. */
+    public <N extends Node> N id(String name, N node) {
+        node.setId((feature + "-" + name).replace('.', '-'));
+        return node;
+    }
+
+    /** Gives a control its ID, its label or accessible name, and its tooltip. */
+    public <C extends Control> C named(String name, C control, String... styleClasses) {
+        if (control instanceof Labeled labeled) {
+            labeled.setText(text(name));
+            labeled.setMnemonicParsing(false);
+            labeled.setMinWidth(Control.USE_PREF_SIZE);
+        } else {
+            control.setAccessibleText(text(name));
+        }
+        if (texts.has(feature + "." + name + ".tooltip")) {
+            control.setTooltip(new Tooltip(text(name + ".tooltip")));
+        }
+        control.getStyleClass().addAll(styleClasses);
+        return id(name, control);
+    }
+
+    public Button button(String name, Icon icon, Runnable action, String... styleClasses) {
+        return named(name, Nodes.button(icon, "", action, styleClasses), Styles.SMALL);
+    }
+
+    public ToggleButton toggle(String name, BooleanProperty state) {
+        ToggleButton toggle = named(name, new ToggleButton(), Styles.SMALL);
+        toggle.selectedProperty().bindBidirectional(state);
+        return toggle;
+    }
+
+    public CheckBox checkBox(String name, boolean isSelected) {
+        CheckBox box = named(name, new CheckBox());
+        box.setSelected(isSelected);
+        return box;
+    }
+
+    /** A wrapping label for a status or an error, which takes no space while it is empty. */
+    public Label label(String name, String... styleClasses) {
+        Label label = id(name, Nodes.paragraph("", styleClasses));
+        return Nodes.shownWhen(label, label.textProperty().isNotEmpty());
+    }
+
+    public TextField input(String name, String prompt, String... styleClasses) {
+        TextField field = named(name, new TextField(), styleClasses);
+        field.setPromptText(prompt);
+        return field;
+    }
+
+    /** A search field that Escape clears. */
+    public TextField filter(String name) {
+        CustomTextField field = named(name, new CustomTextField(), Styles.SMALL);
+        field.setPromptText(text(name));
+        field.setLeft(Icon.SEARCH.view());
+        field.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (press.getCode() == KeyCode.ESCAPE && !field.getText().isEmpty()) {
+                field.clear();
+                press.consume();
+            }
+        });
+        return field;
+    }
+
+    /** A drop-down list whose values are labelled {@code NAME.VALUE} in the bundle. The first is selected. */
+    public <T extends Enum<T>> ComboBox<T> choice(String name, List<T> values) {
+        return choice(name, values, value -> text(name + "." + value.name()));
+    }
+
+    public <T> ComboBox<T> choice(String name, List<T> values, Function<T, String> label) {
+        ComboBox<T> choice = named(name, new ComboBox<>(FXCollections.observableArrayList(values)));
+        choice.setConverter(converter(label));
+        choice.getSelectionModel().selectFirst();
+        return choice;
+    }
+
+    /** Labels the values of a drop-down list that is not editable. */
+    public static <T> StringConverter<T> converter(Function<T, String> label) {
+        return new StringConverter<>() {
+            @Override
+            public String toString(T value) {
+                return value == null ? "" : label.apply(value);
+            }
+
+            @Override
+            public T fromString(String typed) {
+                throw new UnsupportedOperationException("not editable");
+            }
+        };
+    }
+
+    /** A list whose cells are cleared, and then drawn by {@code render} unless they are empty. */
+    public <T> ListView<T> list(String name, BiConsumer<Labeled, T> render) {
+        ListView<T> list = named(name, new ListView<>());
+        list.setCellFactory(_ -> new ListCell<>() {
+            @Override
+            protected void updateItem(T item, boolean isEmpty) {
+                super.updateItem(item, isEmpty);
+                setId(null);
+                setText(null);
+                setGraphic(null);
+                if (!isEmpty && item != null) {
+                    render.accept(this, item);
+                }
+            }
+        });
+        return list;
+    }
+
+    /** A table whose accessible name is the text {@code title}. */
+    public <T> Table<T> table(String name, String title) {
+        return id(name, named(title, new Table<>(this)));
+    }
+}

@@ -1,0 +1,100 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.icons.Icon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.stage.Window;
+
+/**
+ * A confirmation, with or without input fields. Its texts are {@code NAME.title}, {@code NAME.action} and, if the
+ * bundle has it, {@code NAME.sentence}. {@link #confirm} or {@link #submit} shows it.
+ */
+public final class Form extends RequestDialog {
+
+    /** The confirmed action. It calls {@code done} on the FX thread with an error message, or with empty on success. */
+    @FunctionalInterface
+    public interface Work {
+        void begin(Consumer<Optional<String>> done);
+    }
+
+    private final List<Supplier<Optional<String>>> checks = new ArrayList<>();
+    private Optional<Node> first = Optional.empty();
+    private Work work = _ -> {};
+
+    public Form(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
+        super(
+                owner,
+                icon,
+                texts.get(name + ".title", arguments),
+                texts.get(name + ".action", arguments),
+                texts.get("cancel"));
+        if (texts.has(name + ".sentence")) {
+            paragraph(texts.get(name + ".sentence", arguments));
+        }
+    }
+
+    /** Marks the action as one that destroys data, so that Enter does not run it. */
+    public Form destructive() {
+        markDestructive();
+        return this;
+    }
+
+    /** Adds a paragraph, unless it is empty. */
+    public Form paragraph(String text) {
+        return text.isEmpty() ? this : add(message(text));
+    }
+
+    /** Adds content. The dialog adjusts its height when the node is shown or hidden. */
+    public Form add(Node node) {
+        content().getChildren().add(node);
+        node.managedProperty().subscribe((_, _) -> fit());
+        return this;
+    }
+
+    /** Adds a labelled input. The first one gets the focus. */
+    public Form input(String label, Node input) {
+        return add(field(label, input)).focusing(first.orElse(input));
+    }
+
+    public Form focusing(Node node) {
+        first = Optional.of(node);
+        return this;
+    }
+
+    /** Adds a validation, which returns an error message if the action must not run. */
+    public Form check(Supplier<Optional<String>> problem) {
+        checks.add(problem);
+        return this;
+    }
+
+    /** Shows the dialog. If the user confirms, it closes and then runs the action. */
+    public void confirm(Runnable confirmed) {
+        submit(_ -> {
+            close();
+            confirmed.run();
+        });
+    }
+
+    /** Shows the dialog, which stays open until the work has succeeded. */
+    public void submit(Work confirmed) {
+        work = confirmed;
+        show();
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return first.orElse(action());
+    }
+
+    @Override
+    protected void send() {
+        checks.stream().flatMap(check -> check.get().stream()).findFirst().ifPresentOrElse(this::showError, () -> {
+            action().setDisable(true);
+            work.begin(problem -> problem.ifPresentOrElse(this::showError, this::close));
+        });
+    }
+}

@@ -1,0 +1,110 @@
+package io.e3fx.app.ui;
+
+import io.e3fx.app.session.connection.Polling;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Retries;
+import io.e3fx.client.transport.Scheduler;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+
+/**
+ * Repeats a read while its page is on screen. Rounds never overlap, and a failed round keeps the last value. Confined
+ * to the FX thread.
+ */
+public final class Poll<T> implements AutoCloseable {
+
+    private final Scheduler clock;
+    private final Latest latest;
+    private final UnaryOperator<Duration> pause;
+    private final Supplier<Retries.Call<T>> round;
+    private final BooleanProperty active = new SimpleBooleanProperty();
+    private final ObjectProperty<Optional<T>> value = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<EtcdException>> failure = new SimpleObjectProperty<>(Optional.empty());
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private boolean isClosed;
+
+    public Poll(Background background, Duration interval, Supplier<Retries.Call<T>> round) {
+        this(background, _ -> interval, round);
+    }
+
+    /**
+     * Creates an inactive poll.
+     *
+     * @param pause maps the duration of a round to the pause after it
+     * @param round is called on the FX thread before each round, and returns the blocking read
+     */
+    public Poll(Background background, UnaryOperator<Duration> pause, Supplier<Retries.Call<T>> round) {
+        this.clock = background.scheduler();
+        this.latest = new Latest(background);
+        this.pause = pause;
+        this.round = round;
+        active.subscribe((_, isActive) -> {
+            if (isActive) {
+                refresh();
+            } else {
+                latest.cancel();
+                waiting.clear();
+            }
+        });
+    }
+
+    /** Whether to poll. A view binds it to {@link Nodes#onScreen}. */
+    public BooleanProperty activeProperty() {
+        return active;
+    }
+
+    /** The result of the last successful round. */
+    public ReadOnlyObjectProperty<Optional<T>> valueProperty() {
+        return value;
+    }
+
+    /** The failure of the last round, if it failed. */
+    public ReadOnlyObjectProperty<Optional<EtcdException>> failureProperty() {
+        return failure;
+    }
+
+    /** Reads now, even while inactive. Discards a round in flight, which may predate a write. */
+    public void refresh() {
+        if (isClosed) {
+            return;
+        }
+        Retries.Call<T> read = round.get();
+        long startNanos = clock.nanoTime();
+        latest.request(
+                () -> Polling.read(read),
+                found -> finish(Optional.of(found), Optional.empty(), startNanos),
+                problem -> finish(value.get(), Optional.of(problem), startNanos));
+    }
+
+    /** Reads now and then runs the action, also after a failure, unless the page was hidden meanwhile. */
+    public void refresh(Runnable then) {
+        waiting.add(then);
+        refresh();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        latest.cancel();
+    }
+
+    private void finish(Optional<T> found, Optional<EtcdException> problem, long startNanos) {
+        failure.set(problem);
+        value.set(found);
+        if (active.get() && !isClosed) {
+            latest.run(pause.apply(Duration.ofNanos(clock.nanoTime() - startNanos)), () -> true, _ -> refresh());
+        }
+        for (int count = waiting.size(); count > 0 && !waiting.isEmpty(); count--) {
+            waiting.remove().run();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.e3fx.app.ui;
+
+import atlantafx.base.theme.Styles;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.property.IntegerProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleIntegerProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+
+/** A read-only table that keeps its selection when its rows are replaced. Created by {@link Controls#table}. */
+public final class Table<T> extends TableView<T> {
+
+    /** Keeps the headers readable in a small window. */
+    private static final double MIN_COLUMN_WIDTH = 100;
+
+    private final Controls ui;
+    private final EmptyState empty = new EmptyState();
+    private final ObjectProperty<Optional<T>> selected = new SimpleObjectProperty<>(Optional.empty());
+    private final IntegerProperty redraws = new SimpleIntegerProperty();
+    private Function<T, ?> identity = row -> row;
+    private boolean isReplacing;
+
+    Table(Controls ui) {
+        this.ui = ui;
+        getStyleClass().add(Styles.DENSE);
+        setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
+        setMinHeight(0);
+        setPlaceholder(empty);
+        getSelectionModel().selectedItemProperty().subscribe(row -> {
+            if (!isReplacing) {
+                selected.set(Optional.ofNullable(row));
+            }
+        });
+    }
+
+    /** Adds a column whose header is the feature's text {@code column.NAME}. */
+    public Table<T> column(String name, double width, Function<T, String> text) {
+        return column(name, width, text, (_, _) -> {});
+    }
+
+    /** Adds a column whose cells {@code decorate} may give a graphic or a style. */
+    public Table<T> column(String name, double width, Function<T, String> text, BiConsumer<Labeled, T> decorate) {
+        TableColumn<T, String> column = new TableColumn<>(ui.text("column." + name));
+        column.setCellValueFactory(row -> redraws.map(_ -> text.apply(row.getValue())));
+        column.setCellFactory(_ -> new TableCell<>() {
+            @Override
+            protected boolean isItemChanged(String before, String now) {
+                // The decoration may differ between rows with the same text.
+                return true;
+            }
+
+            @Override
+            protected void updateItem(String item, boolean isEmpty) {
+                super.updateItem(item, isEmpty);
+                setText(isEmpty ? null : item);
+                setGraphic(null);
+                if (!isEmpty) {
+                    decorate.accept(this, getItems().get(getIndex()));
+                }
+            }
+        });
+        column.setPrefWidth(width);
+        column.setMinWidth(Math.min(width, MIN_COLUMN_WIDTH));
+        column.setSortable(false);
+        column.setReorderable(false);
+        getColumns().add(column);
+        return this;
+    }
+
+    /** Sets what identifies a row across updates. By default, it is the whole row. */
+    public Table<T> identifiedBy(Function<T, ?> id) {
+        identity = id;
+        return this;
+    }
+
+    /** Sets the action of Enter and of a click on a row. */
+    public Table<T> onOpen(Consumer<T> open) {
+        Nodes.onKey(this, KeyCode.ENTER, () -> selected().ifPresent(open));
+        setRowFactory(_ -> {
+            TableRow<T> row = new TableRow<>();
+            row.setOnMouseClicked(_ -> Optional.ofNullable(row.getItem()).ifPresent(open));
+            return row;
+        });
+        return this;
+    }
+
+    /** What the table shows while it has no rows. */
+    public EmptyState empty() {
+        return empty;
+    }
+
+    /** The selected row. Unlike the selection model, it does not flicker while rows are replaced. */
+    public ReadOnlyObjectProperty<Optional<T>> selectedProperty() {
+        return selected;
+    }
+
+    public Optional<T> selected() {
+        return selected.get();
+    }
+
+    /** Replaces the rows. If the selected row is gone, nothing is selected. */
+    public void setRows(List<T> rows) {
+        if (rows.equals(getItems())) {
+            return;
+        }
+        isReplacing = true;
+        getItems().setAll(rows);
+        getSelectionModel().clearSelection();
+        Optional<T> same = selected().map(identity).flatMap(this::find);
+        same.ifPresent(getSelectionModel()::select);
+        isReplacing = false;
+        selected.set(same);
+    }
+
+    /** Updates texts that depend on more than their row, such as the time. Unlike {@link #refresh}, it reuses the cells. */
+    public void redraw() {
+        redraws.set(redraws.get() + 1);
+    }
+
+    /** Selects the row with this identity, if there is one, and scrolls to it. */
+    public void select(Object id) {
+        find(id).ifPresent(row -> {
+            getSelectionModel().select(row);
+            scrollTo(row);
+        });
+    }
+
+    private Optional<T> find(Object id) {
+        return getItems().stream().filter(row -> id.equals(identity.apply(row))).findFirst();
+    }
+}

@@ -34,7 +34,7 @@ public final class AotTrainingRun extends Application {
     private static final Key KEY = Key.of("/config/checkout/database");
     private static final Duration PERIOD = Duration.millis(50);
 
-    /** Gives up after one minute; the app also starts without the cache. */
+    /** Limits the training run to one minute. Giving up is safe, because the app can start without the cache. */
     private static final int MAX_PERIODS = 1_200;
 
     /** The start of a port range that other programs are unlikely to use. */

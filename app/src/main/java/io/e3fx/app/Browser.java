@@ -12,8 +12,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /**
- * The desktop application. The system property {@code e3fx.home} names a folder for settings and clusters instead of
- * those of the platform. Each argument is a snapshot to open.
+ * The desktop application. Each argument is a snapshot file to open. The system property {@code e3fx.home} overrides
+ * the platform's default folders for settings and clusters.
  */
 public final class Browser extends Application {
 

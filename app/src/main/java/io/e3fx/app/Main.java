@@ -2,7 +2,10 @@ package io.e3fx.app;
 
 import javafx.application.Application;
 
-/** Starts the desktop application; not an {@link Application} itself, so that it may start from the class path. */
+/**
+ * Starts the desktop application. This class does not extend {@link Application}, so that the app can be launched from
+ * the class path.
+ */
 public final class Main {
 
     private Main() {}

@@ -64,7 +64,7 @@ class AppLocalClusterIT {
 
     /** One cluster for all steps, because each start takes seconds. */
     @Test
-    void startsEditsInjectsFaultsAndRestarts() throws Exception {
+    void startsClusterEditsKeysInjectsFaultsAndRestarts() throws Exception {
         driver.click("#start-local");
         driver.await("the cluster is shown", START, driver::hasWorkspace);
         driver.await(
@@ -140,7 +140,7 @@ class AppLocalClusterIT {
     }
 
     @Test
-    void restartsAnotherOwnersClusterAndWipesAFailedMember() throws Exception {
+    void restartsExternallyStartedClusterAndWipesFailedMember() throws Exception {
         Path data = new ClusterHome(folder).folder(ClusterName.DEFAULT);
         try (LocalCluster theirs = LocalCluster.open(data, NodeRuntime.find(), _ -> {})) {
             theirs.start();

@@ -220,8 +220,8 @@ class ArchitectureTest {
             .callMethod(Platform.class, "runLater", Runnable.class);
 
     /**
-     * Tests need this to advance time and wait for idleness. The exempt classes wait for real processes and sockets, or
-     * limit CPU time.
+     * This rule lets tests advance time and wait until the app is idle. The exempt classes wait for real processes and
+     * sockets, or limit CPU time.
      */
     @ArchTest
     static void timeAndThreadsComeFromTheScheduler(JavaClasses app) {

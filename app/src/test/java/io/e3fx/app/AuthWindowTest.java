@@ -54,7 +54,7 @@ class AuthWindowTest extends KitWindow {
                 "Permission denied. Live updates are paused.");
     }
 
-    /** Dismisses the prompt, which must not open again automatically, and signs in from the banner. */
+    /** Dismisses the sign-in prompt, checks that it does not reopen, and signs in from the banner. */
     private void signInWhenPrompted(ConnectionSettings access, String password, String banner) {
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.expect("the banner", () -> driver.showsPartly(banner));
@@ -121,7 +121,10 @@ class AuthWindowTest extends KitWindow {
         createRestrictedUser(ApiVersion.V2);
     }
 
-    /** Expects {@code /team/greeting}, and {@code /other}, which the user must not see. */
+    /**
+     * Requires two existing keys: {@code /team/greeting}, which the new user may read, and {@code /other}, which the
+     * user must not see.
+     */
     private void createRestrictedUser(ApiVersion api) {
         openPage(api);
         driver.robot().interact(() -> driver.workspace().run(AccountsTool.OPEN));
@@ -190,7 +193,7 @@ class AuthWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#connect-user"));
     }
 
-    /** Uses the command, because a banner may still move the button. */
+    /** Runs the Edit command instead of clicking its button, which an appearing banner could move. */
     private void edit(String text) {
         driver.expect("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));

@@ -88,7 +88,7 @@ public final class CuttableProxy implements AutoCloseable {
         fates = decision;
     }
 
-    /** Edits each read from the member, as ISO 8859-1, without changing its length. */
+    /** Rewrites each chunk read from the member, decoded as ISO 8859-1. The edit must not change the length. */
     public void editResponses(UnaryOperator<String> edit) {
         responseEdit = edit;
     }
@@ -223,7 +223,7 @@ public final class CuttableProxy implements AutoCloseable {
         return request.toByteArray();
     }
 
-    /** Whether these are whole frames, of which the last is a DATA frame with END_STREAM. */
+    /** Whether the bytes are complete HTTP/2 frames that end in a DATA frame with END_STREAM. */
     private static boolean endsStream(byte[] frames) {
         ByteBuffer in = ByteBuffer.wrap(frames);
         for (int at = 0; at + FRAME_HEADER_BYTES <= frames.length; ) {

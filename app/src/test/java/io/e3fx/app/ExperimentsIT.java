@@ -191,7 +191,10 @@ class ExperimentsIT {
         }
     }
 
-    /** On a loaded machine a write may time out, which is reported as unexpected; so either verdict passes. */
+    /**
+     * Runs the experiment to completion and accepts either verdict, because on a busy machine a write may time out and
+     * be reported as unexpected.
+     */
     private Report complete(Experiment experiment) throws Exception {
         begin(experiment);
         Report report = awaitEnd(experiment);

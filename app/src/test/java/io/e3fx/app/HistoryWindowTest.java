@@ -193,7 +193,7 @@ class HistoryWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.expect("all keys", () -> driver.shows("Restore " + keys + " keys"));
         driver.click("#deleted-keys");
-        // In stages, because on a busy machine the kit would take one long stretch of work for a hang.
+        // Restore in stages, because on a busy machine the test kit would mistake one long operation for a hang.
         long deleted = cluster.revision();
         List<Hold> stages = IntStream.rangeClosed(1, 7)
                 .mapToObj(stage -> cluster.traffic()
@@ -211,7 +211,7 @@ class HistoryWindowTest extends KitWindow {
     }
 
     @Test
-    void findsAnOlderDeletionOnlyOnRequest() throws Exception {
+    void searchesOlderRevisionsForDeletionsOnlyOnRequest() throws Exception {
         put("/old/a", "1");
         cluster.deletePrefix("/old/");
         for (int i = 0; i < 10_000; i++) {

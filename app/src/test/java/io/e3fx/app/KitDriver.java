@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.testfx.api.FxRobot;
 
-/** Drives a window that runs on the test kit. Every input settles the app; only {@link #advance} and checks move the clock. */
+/**
+ * Drives a window that runs on the test kit. After each input, the app runs until it is idle. Only {@link #advance} and
+ * the checks advance the clock.
+ */
 final class KitDriver extends Driver {
 
-    /** Covers the app's debouncing, and one round of the member poll. */
+    /** Long enough for the app's debounce delays and one member poll. */
     private static final Duration MOMENT = Duration.ofMillis(500);
 
     private final VirtualScheduler clock;

@@ -28,7 +28,7 @@ abstract class KitWindow {
     @AutoClose
     final TestKit kit = new TestKit();
 
-    /** Has one member. A test may replace it before it connects. */
+    /** A single-member cluster. A test may replace it before connecting. */
     TestCluster cluster = kit.cluster();
 
     @TempDir
@@ -57,7 +57,7 @@ abstract class KitWindow {
         driver.settle();
     }
 
-    /** Tests must not start the real control: the kit cannot reach the processes that it would launch. */
+    /** Tests must not start a real local cluster, because the test kit cannot reach its processes. */
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
         return new LocalClusterControl(folder, texts);
     }

@@ -29,7 +29,7 @@ class LargeSearchTest extends KitWindow {
     private static final int V2_KEYS = 100;
     private static final int PUTS_PER_TXN = 125;
 
-    /** A request in the middle of a scan, after the first hit. */
+    /** The number of the request to hold back: one in the middle of the scan, after the first hit. */
     private static final int HELD_READ = 20;
 
     @Test

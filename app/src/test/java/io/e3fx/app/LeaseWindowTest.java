@@ -83,7 +83,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     @Test
-    void confirmsBeforeAnExtensionDetachesAKeyFromItsLease() {
+    void asksBeforeTtlExtensionDetachesKeyFromLease() {
         long lease = cluster.grantLease(Duration.ofSeconds(600));
         cluster.put("/session/one", "held", lease);
         connect();
@@ -111,7 +111,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     @Test
-    void revokeConfirmsAgainWhenTheAttachedKeysChange() {
+    void asksAgainBeforeRevokingIfAttachedKeysChanged() {
         open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
         driver.robot().interact(() -> driver.workspace().run(LeasesTool.OPEN));
         driver.click("#leases-time");
@@ -183,7 +183,7 @@ class LeaseWindowTest extends KitWindow {
         driver.expect("both keys are attached", () -> leaseKeys().equals(List.of("/session/new", "/session/old")));
     }
 
-    /** Needs {@code /session/900} and {@code /session/300}, whose names are their TTLs. */
+    /** Requires the keys {@code /session/900} and {@code /session/300}, with TTLs of 900 and 300 seconds. */
     private void extendThenRemoveTtl(Runnable confirm) {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.EXPIRING));
         driver.expect("the next expiry first", () -> expiringKeys().equals(List.of("/session/300", "/session/900")));

@@ -81,7 +81,7 @@ class LocalFaultsTest extends KitWindow {
         assertThat(driver.shows("Live")).isFalse();
         assertThat(other.http("GET", "/v2/keys/k", "")).contains("\"value\":\"theirs\"");
 
-        // The launcher moves a member whose port is taken.
+        // Simulate the launcher, which assigns a new port to a member whose port is taken.
         cluster.member("m1").listenAt(kit.freeEndpoint());
         driver.robot().clickOn("Start cluster");
         driver.expect("the local cluster is connected at another address", () -> driver.shows("Live"));

@@ -50,7 +50,10 @@ class ModelArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..client.v2..");
 
-    /** Constants are inlined, so this also checks the methods that expose a code. The failure types only carry it. */
+    /**
+     * The compiler inlines constants, so this rule also checks the methods that return an error code. The failure types
+     * are exempt, because they only store the code.
+     */
     @ArchTest
     static final ArchRule v2ErrorCodesStayInV2Packages = noClasses()
             .that()

@@ -133,7 +133,7 @@ class OneTabWindowTest extends KitWindow {
     }
 
     @Test
-    void v3KeysHaveNoV2Concepts() {
+    void v3PageShowsNoV2OnlyFeatures() {
         put("/_private", "1");
         connectByAddress();
         driver.expect("its row", () -> driver.isInTree("/_private") && driver.isUsable("#api-v2"));

@@ -102,7 +102,7 @@ class Pictures {
     }
 
     @Test
-    void ofEveryPage() throws Exception {
+    void capturesEveryPage() throws Exception {
         welcomePage();
         keys();
         values();
@@ -122,7 +122,7 @@ class Pictures {
 
     /** The README's picture of a failover. */
     @Test
-    void ofAFailover() throws Exception {
+    void capturesFailover() throws Exception {
         fire("#start-local");
         driver.await("started", START, () -> driver.hasWorkspace() && showsText("status.live"));
         failover();

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
-/** The window against real etcd: a smoke test, and what depends on its database file. Other scenarios use {@link KitWindow}. */
+/**
+ * Tests the app against real etcd: a smoke test, and the features that depend on etcd's database file. Other scenarios
+ * use {@link KitWindow}.
+ */
 @Tag("long")
 @ExtendWith(FxExtension.class)
 @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
@@ -144,7 +147,7 @@ class RealEtcdWindowIT {
     @Test
     void opensACopiedDataDirectory() throws Exception {
         put("/stored", "on disk");
-        // A snapshot makes etcd commit its pending batch.
+        // Taking a snapshot forces etcd to commit its pending writes to the database file.
         etcdctl("snapshot", "save", home.resolve("unused.db").toString());
         Path data = home.resolve("data");
         Files.copy(
@@ -205,7 +208,10 @@ class RealEtcdWindowIT {
         assertThat(etcdctl("get", "/kept", "--print-value-only")).isEqualToIgnoringNewLines("yes");
     }
 
-    /** A restored etcd does not reject the old token: it waits for the Raft index in it. */
+    /**
+     * A restored etcd does not reject an old auth token. It blocks until it reaches the Raft index that the token
+     * contains.
+     */
     @Test
     void reloadsARestoredClusterWithAuthAndOverwritesNothing() throws Exception {
         member = OneMember.ofEtcdWithoutV2(home.resolve("member")).awaitServing();
@@ -232,7 +238,7 @@ class RealEtcdWindowIT {
         driver.await("the notice", ProcessDriver.START, () -> driver.showsPartly("rolled back from revision 4 to 2"));
         driver.await("reloaded", ProcessDriver.START, () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // This put gets revision 3, as the save before the restore did.
+        // This put gets revision 3, the same revision that the app's save had before the restore.
         etcdctl(ROOT, "put", "/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()
@@ -255,7 +261,10 @@ class RealEtcdWindowIT {
         driver.type(text);
     }
 
-    /** Two such values overflow a page, so the transaction passes the quota check and exceeds the quota even when defragmented. */
+    /**
+     * Overfills the database. Only one value fits in a page, so the transaction passes the quota check, yet the
+     * database exceeds the quota even after defragmentation.
+     */
     private void fill() {
         String puts = IntStream.range(0, 40)
                 .mapToObj(i -> "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\"}}"

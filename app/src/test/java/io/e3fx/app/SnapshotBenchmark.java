@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The time until a large snapshot can be browsed: in the app's session, and by a restore and a start of etcd. Needs
- * {@code etcdutl} and {@code etcd} in the PATH, and twice the file's size on disk. Both read the file from the page cache.
+ * Measures the time until a large snapshot can be browsed, comparing opening it in the app with restoring it and
+ * starting etcd. Both read the file from the page cache. Requires {@code etcdutl} and {@code etcd} in the PATH, and
+ * free disk space of twice the file's size.
  */
 class SnapshotBenchmark {
 
@@ -44,7 +45,7 @@ class SnapshotBenchmark {
     Path folder;
 
     @Test
-    void timeToTheFirstRead() throws Exception {
+    void measuresTimeToFirstRead() throws Exception {
         Path file = folder.resolve("snapshot.db");
         var noAuth = new SnapshotInfo.Auth(false, 1, List.of(), List.of());
         var info = new SnapshotInfo(KEYS + 1L, 0, List.of(), noAuth, 1, 1, "3.5.0");
@@ -57,7 +58,7 @@ class SnapshotBenchmark {
                 file);
         System.out.printf("snapshot: %,d MB, %,d keys%n", Files.size(file) / 1_000_000, KEYS);
 
-        // A separate JVM has the limited heap, and starts as cold as the app does.
+        // Use a separate JVM, to limit the heap and to start cold as the app does.
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         System.out.print(run(
                 java,

@@ -197,7 +197,7 @@ class SshTunnelIT {
         }
     }
 
-    /** The members are reachable directly, so a fallback would succeed. */
+    /** The members are also reachable directly, so a request that wrongly bypassed the tunnel would succeed. */
     @ParameterizedTest
     @EnumSource(ApiVersion.class)
     void cancelledPromptBlocksRequestsAndFurtherPrompts(ApiVersion api) throws Exception {
@@ -270,7 +270,7 @@ class SshTunnelIT {
             assertThat(children).isNotEmpty();
             // Unlike Process.destroyForcibly, this leaves the pipes open.
             app.toHandle().destroyForcibly();
-            // An orphan that nobody reaps stays alive, but has no command.
+            // An unreaped zombie process still counts as alive, but has no command.
             WaitForAsyncUtils.waitFor(
                     60,
                     TimeUnit.SECONDS,

@@ -38,7 +38,8 @@ final class Sshd implements AutoCloseable {
                 MaxSessions 0
                 """.formatted(port, folder));
         if (USER.equals("root")) {
-            // sshd needs this directory only as root. The service that would create it does not run.
+            // sshd needs this directory when it runs as root, and the system service that normally creates it is not
+            // running.
             Files.createDirectories(Path.of("/run/sshd"));
         }
         process = new ProcessBuilder("/usr/sbin/sshd", "-D", "-e", "-f", config.toString())

@@ -14,9 +14,9 @@ import javafx.application.Platform;
 
 /**
  * Measures UI responsiveness. A stall is the time that work, such as a key press, waits for the FX thread. The meter
- * posts an empty action every millisecond, one at a time, and times how long it waits. Each millisecond of a wait also
- * counts as a sample, with the wait that an action posted then would have had, so percentiles weight a stall by its
- * duration. The wait includes events, earlier actions, the pulse with its layout, and CPU scheduling.
+ * posts an empty action every millisecond, one at a time, and measures its wait. During a long wait, it also records
+ * the samples that it would have taken each millisecond, so percentiles weight a stall by its duration. The wait
+ * includes events, earlier actions, the pulse with its layout, and CPU scheduling.
  *
  * <p>Call {@code start()}, run the scenario on any thread but the FX thread, then call {@code stop()}.
  */
@@ -24,7 +24,7 @@ public final class StallMeter {
 
     private static final long PERIOD_NANOS = 1_000_000;
 
-    /** The FX thread's stack is sampled once a wait reaches this, which is well below a noticeable delay. */
+    /** The FX thread's stack is sampled once a wait reaches this threshold, which is well below a noticeable delay. */
     private static final Duration STACK_SAMPLE_THRESHOLD = Duration.ofMillis(25);
 
     /** The width of a histogram bucket. */

@@ -27,7 +27,7 @@ class StallMeterTest {
         Stalls stalls = meter.stop();
 
         assertThat(stalls.longest()).isBetween(STALL.dividedBy(2), STALL.plus(Duration.ofSeconds(5)));
-        // One stall of 200 ms is more than a thousandth of the time.
+        // One 200 ms stall covers more than 0.1% of the run, so it shows in the 99.9th percentile.
         assertThat(stalls.percentile999()).isGreaterThan(STALL.dividedBy(2));
         assertThat(stalls.samples()).isGreaterThanOrEqualTo(STALL.toMillis() / 2);
         assertThat(stalls.where()).contains("StallMeterTest.keepBusy");

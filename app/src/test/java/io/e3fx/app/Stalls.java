@@ -24,7 +24,7 @@ public record Stalls(long samples, Duration longest, Duration percentile999, Str
                 .collect(Collectors.joining("\n    ", "    ", ""));
     }
 
-    /** Both figures in milliseconds, for a table. */
+    /** Formats the longest wait and the 99.9th percentile in milliseconds, for a table. */
     public String text() {
         return String.format(
                 Locale.ROOT,

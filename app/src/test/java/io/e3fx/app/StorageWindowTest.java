@@ -39,7 +39,7 @@ class StorageWindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         assertThat(prefixes()).containsExactly("/registry/", "/config/", "/leader");
-        // A click of the headless platform does not sort a JavaFX table.
+        // On the headless platform, clicking a column header does not sort the table.
         driver.robot()
                 .interact(() -> table().getSortOrder().add(table().getColumns().get(1)));
         driver.expect("ascending sizes", () -> prefixes().equals(List.of("/leader", "/config/", "/registry/")));
@@ -72,7 +72,7 @@ class StorageWindowTest extends KitWindow {
         assertThat(driver.showsPartly("does not store its quota")).isTrue();
         assertThat(driver.isUsable("#storage-scan")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
-        // The largest prefix covers the centre.
+        // The tile of the largest prefix covers the treemap's centre, where the click lands.
         driver.click("#storage-treemap");
         driver.expect("a click drills down", () -> driver.shows("pods/"));
     }

@@ -44,8 +44,9 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /**
- * The app on a real etcd under 200 writes a second, with the timeline shown and hidden in turn; and idle on a local cluster.
- * {@code -De3fx.bench.seconds} sets the duration of the load; the idle phases take a quarter of it.
+ * Benchmarks the app in two scenarios: on real etcd at 200 writes per second, with the timeline alternately shown and
+ * hidden, and idle on a local cluster. {@code -De3fx.bench.seconds} sets the duration of the load; the idle phases take
+ * a quarter of that time.
  */
 @ExtendWith(FxExtension.class)
 class TimelineBenchmark {
@@ -82,7 +83,7 @@ class TimelineBenchmark {
 
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void underLoad(FxRobot robot) throws Exception {
+    void measuresTimelineUnderWriteLoad(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
         try (OneMember etcd = OneMember.ofEtcd(home.resolve("etcd")).awaitServing()) {
             ConnectionSettings access =
@@ -103,7 +104,7 @@ class TimelineBenchmark {
 
     @Test
     @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void idleOnALocalCluster(FxRobot robot) throws Exception {
+    void measuresIdleAppOnLocalCluster(FxRobot robot) throws Exception {
         driver = new ProcessDriver(robot, wiring);
         driver.click("#start-local");
         CheckBox probe = openTimeline();
@@ -130,7 +131,8 @@ class TimelineBenchmark {
                 long revision = client.confirm().etcdIndex().orElseThrow();
                 double perSecond = write(client, step);
                 long draws = FxExtension.onFx(chart::drawCount) - drawsBefore;
-                // Keeps the members within their quota, without overtaking the watch.
+                // Compact to stay within the quota, but only up to an earlier revision, so that the watch loses no
+                // events.
                 if (revision > compacted) {
                     client.maintenance().compact(revision);
                     compacted = revision;

@@ -51,7 +51,7 @@ class TimelineWindowTest extends KitWindow {
                         && view().leader().isPresent());
         OptionalLong revision = view().etcdIndex();
 
-        // The history is recorded while it is hidden.
+        // The history is recorded even while the timeline is hidden.
         String killed = view().leader().orElseThrow().name();
         driver.open("overview");
         long drawCount = FxExtension.onFx(chart::drawCount);
@@ -76,7 +76,7 @@ class TimelineWindowTest extends KitWindow {
                         && readout().contains("Leader")
                         && readout().contains("Write latency"));
 
-        // A failover may be too quick for a gap; a lost quorum is not.
+        // A failover may be too quick to register as a write gap, so cause a loss of quorum too.
         robot.interact(() -> driver.workspace()
                 .members()
                 .actions()
@@ -125,7 +125,7 @@ class TimelineWindowTest extends KitWindow {
         return isListed;
     }
 
-    /** What a screen reader gets one step before the present. */
+    /** Moves the cursor one step back from the present, and returns the chart's accessible text. */
     private String readout() {
         for (KeyCode key : List.of(KeyCode.END, KeyCode.LEFT)) {
             chart.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));

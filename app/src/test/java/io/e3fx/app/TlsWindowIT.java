@@ -125,7 +125,7 @@ class TlsWindowIT {
         driver.await("the dialog", () -> driver.hasFocus("#connect-user"));
     }
 
-    /** Uses the command, because a banner may still move the button. */
+    /** Runs the Edit command instead of clicking its button, which an appearing banner could move. */
     private void edit(String text) {
         driver.await("the key is editable", () -> driver.isUsable("#edit"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));

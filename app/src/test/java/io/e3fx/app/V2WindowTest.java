@@ -30,7 +30,7 @@ import org.testfx.api.FxRobot;
 /** Browsing and editing v2 keys. */
 class V2WindowTest extends KitWindow {
 
-    /** More than the event history holds, so that a resumed watch gets error 401. */
+    /** More events than the v2 event history holds, so that a resumed watch gets error 401. */
     private static final int FOREIGN_EVENTS = 1_100;
 
     @Test

@@ -182,7 +182,7 @@ class V3ConnectionIT {
         assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(3);
     }
 
-    /** Watches {@code /a} from revision 2 on, with no other way to the member. */
+    /** Watches {@code /a} from revision 2 through a proxy, which is the only route to the member. */
     private CuttableProxy watchThroughProxy() throws Exception {
         CuttableProxy proxy = closeLater(new CuttableProxy());
         member = closeLater(OneMember.ofEtcd(folder, proxy.port())).awaitServing();
@@ -266,7 +266,7 @@ class V3ConnectionIT {
         etcdctlFlags.add("--endpoints=" + member.url());
     }
 
-    /** Adds keys in {@code /a} and {@code /b}, and a user who may read only the first. */
+    /** Adds keys under {@code /a} and {@code /b}, and a user who may read only {@code /a}. */
     private void addUser(String name) throws Exception {
         etcdctl(
                 "put /a/k v",

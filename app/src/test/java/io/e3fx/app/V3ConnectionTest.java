@@ -102,7 +102,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void derivesWritableKeysFromRolesEvenIfAllAreReadable() throws Exception {
+    void derivesWritePermissionsFromRolesEvenIfAllKeysAreReadable() throws Exception {
         Session session = openAs(PASSWORD);
         apply(new AccountChange.GrantPermission("u", reading("")));
         apply(new AccountChange.GrantPermission(
@@ -220,7 +220,7 @@ class V3ConnectionTest {
         }
     }
 
-    /** Adds keys in {@code /a} and {@code /b}, and a user who may read only the first. */
+    /** Adds keys under {@code /a} and {@code /b}, and a user who may read only {@code /a}. */
     private void enableAuth() throws Exception {
         cluster.put("/a/k", "v");
         cluster.put("/b/k", "v");

@@ -236,7 +236,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void notifiesOfAWatchedKeyInAnotherTab() {
+    void notifiesOfChangeToWatchedKeyWhileAnotherTabIsShown() {
         put("/app/greeting", "hello");
         connect();
         driver.reveal("/app/greeting");
@@ -265,7 +265,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void opensAndCopiesSimilarKeysExactly() {
+    void distinguishesSimilarKeyNamesWhenOpeningAndCopying() {
         Map<String, String> rows = Map.of("foo", "foo", "/foo", "/foo", "foo ", "\"foo \"", "foo\r", "\"foo\\r\"");
         rows.forEach((key, row) -> put(key, "value of " + row));
         connect();
@@ -333,7 +333,7 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
-    void searchesBookmarksAndCompletesKeys() {
+    void supportsSearchBookmarksAndPathCompletion() {
         put("/deep/in/a/place", "needle");
         put("/deep/other", "hay");
         connect();
@@ -465,7 +465,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("the notice", () -> driver.showsPartly("rolled back from revision 4 to 2"));
         driver.expect("reloaded", () -> driver.shows("Live") && driver.isInTree("/k"));
         assertThat(driver.isInTree("/later")).isFalse();
-        // This put gets revision 3, as the save before the restore did.
+        // This put gets revision 3, the same revision that the app's save had before the restore.
         put("/k", "theirs");
         assertThat(FxExtension.onFx(() -> driver.workspace()
                         .cluster()

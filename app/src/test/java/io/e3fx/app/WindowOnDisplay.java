@@ -138,7 +138,7 @@ class WindowOnDisplay {
         List<Path> before = dragFolders();
         Point2D row = middle(driver.label("key"));
         drag(row, row.add(60, 0));
-        // Released where nothing accepts it, which the system reports as leaving the window.
+        // The drag was released where nothing accepts it, which the system reports as leaving the window.
         Frames.await(90);
         assertThat(dragFolders()).isSubsetOf(before);
     }
@@ -219,7 +219,10 @@ class WindowOnDisplay {
         return driver.get(member.url() + "/v2/keys" + key);
     }
 
-    /** The size of a new window is negotiated with the display, so one good opening proves little. */
+    /**
+     * Opens the dialog repeatedly, because a new window's size is negotiated with the display and can vary between
+     * attempts.
+     */
     @Test
     void preferencesAlwaysOpenAtTheirFullSize() throws Exception {
         for (int i = 0; i < 8; i++) {

@@ -112,7 +112,7 @@ class WriteProbeIT {
         assertThat(after.etcdIndex()).isEqualTo(before.etcdIndex());
     }
 
-    /** Returns the failures. */
+    /** Sends write probes and returns their failures. */
     private static List<EtcdException> probe(ConnectionSettings access) throws Exception {
         List<LoggedRequest> logged = new CopyOnWriteArrayList<>();
         List<EtcdException> failures = new ArrayList<>();
@@ -130,7 +130,7 @@ class WriteProbeIT {
         return failures;
     }
 
-    /** The probe's timeouts are too short for a loaded machine. */
+    /** Retries until the probe reaches the member, because its timeouts are too short for a busy machine. */
     private static Optional<EtcdException> sendUntilReached(Session session) throws InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {

@@ -161,7 +161,7 @@ public record ConnectForm(
         return direct();
     }
 
-    /** Addresses, followed by the SSH host that they are reached from. */
+    /** Returns the URLs, followed by the SSH host through which they are reached, if any. */
     String withSshHost(String urls) {
         return ssh.isEmpty() ? urls : urls + " (ssh " + ssh + ")";
     }

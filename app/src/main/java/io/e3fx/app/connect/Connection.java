@@ -64,7 +64,7 @@ public record Connection(
 
     /** Returns a copy whose form describes the given settings, without passwords. */
     public Connection with(ConnectionSettings access) {
-        // The v2 view of a connection has lost its separator.
+        // In v2 mode the settings always report a slash, so switch to v3 to get the user's separator.
         ConnectionSettings typed = access.with(ApiVersion.V3);
         ConnectForm now = new ConnectForm(
                 String.join(",", access.addressTexts()),

@@ -47,8 +47,8 @@ public final class Connections {
     }
 
     /**
-     * Merges the v2 tab and the v3 tab of a cluster, which earlier releases stored separately, into one tab that opens on v3.
-     * It takes the name and colour of the v2 tab if only that one was opened from a saved connection.
+     * Merges a cluster's v2 tab and v3 tab, which earlier releases stored separately, into one tab that opens on v3.
+     * The merged tab takes the v2 tab's name and colour if only the v2 tab came from a saved connection.
      */
     public static List<Connection> oneTabPerCluster(List<Connection> tabs) {
         List<Connection> merged = new ArrayList<>(tabs);

@@ -139,7 +139,10 @@ public final class ConnectionsJson {
         return value.isEmpty() ? JsonObject.NULL : value;
     }
 
-    /** A missing field has its default. An unknown value counts as the safest one: production, read-only, TLS verified. */
+    /**
+     * Parses one connection. A missing field gets its default, and an unknown value gets the safest choice: production,
+     * read-only, TLS verified.
+     */
     public static Connection connection(JsonObject json) {
         String separator = json.text("separator");
         Kind kind = json.fields().containsKey("kind")

@@ -13,10 +13,10 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.v3.KeyCalls;
 import java.util.Optional;
 
-/** The requests for operations on keys in one API, to be shown by {@link RequestText}. */
+/** Builds the v2 or v3 requests for key operations, for display by {@link RequestText}. */
 public record ApiRequests(ApiVersion api) {
 
-    /** The requests of this connection's API. */
+    /** Returns the request builder for the connection's API version. */
     public static ApiRequests to(ConnectionSettings access) {
         return new ApiRequests(access.api());
     }
@@ -55,7 +55,7 @@ public record ApiRequests(ApiVersion api) {
         };
     }
 
-    /** Changes a key; absent when the API has no single request for it. */
+    /** Returns the request for a write; empty if the API cannot express the write as a single request. */
     public Optional<RawRequest> of(Write write) {
         return switch (api) {
             case V2 -> Optional.of(KeyRequests.of(write));

@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The shell steps that precede a v3 request: prompt for the password, log in, and grant a new lease, which the request
- * encodes as a negative TTL in seconds ({@link io.e3fx.client.v3.KeyCalls}). Immutable.
+ * The shell steps that precede a v3 request: prompt for the password, log in, and grant a new lease. A request that
+ * needs a new lease holds the negated TTL in seconds in place of the lease ID (see {@link io.e3fx.client.v3.KeyCalls}).
+ * Immutable.
  *
  * @param user empty for anonymous requests
  */

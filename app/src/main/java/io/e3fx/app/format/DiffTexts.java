@@ -13,7 +13,10 @@ import java.util.Optional;
  */
 public record DiffTexts(String before, String after) {
 
-    /** Decodes both values. If they differ only in what decoding hides, more is shown: managed fields, then the bytes. */
+    /**
+     * Decodes both values. If different values decode to the same text, includes the managed fields, or failing that
+     * shows the raw bytes.
+     */
     public static DiffTexts of(Bytes before, Bytes after, Disclosure disclosure) {
         DiffTexts texts = decode(before, after, disclosure);
         if (before.equals(after) || texts.differ()) {

@@ -31,7 +31,7 @@ public sealed interface ValueWarning {
         /** Longer values are not validated, because the check blocks the UI. */
         private static final int MAX_JSON_CHARS = 2_000_000;
 
-        /** The parsers of the other formats are many times slower. */
+        /** A lower limit for the other formats, whose parsers are many times slower than the JSON parser. */
         private static final int MAX_OTHER_CHARS = 50_000;
 
         private static Optional<Broken> of(String before, String value) {

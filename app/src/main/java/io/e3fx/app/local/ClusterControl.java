@@ -94,8 +94,8 @@ public interface ClusterControl {
     List<Endpoint> endpoints();
 
     /**
-     * The client endpoints of the running members. If none is running, the endpoints they will use if those ports are
-     * free.
+     * Returns the client endpoints of the running members. If no member is running, returns the planned endpoints,
+     * which apply only if their ports are free.
      */
     List<Endpoint> addresses();
 

@@ -194,7 +194,7 @@ public final class LocalCard extends VBox implements AutoCloseable {
         Optional<Node> focused = Optional.ofNullable(getScene())
                 .map(Scene::getFocusOwner)
                 .filter(node -> equals(node) || buttons.getChildren().contains(node));
-        // Start keeps its place while the cluster starts, so that Cancel does not appear under the pointer.
+        // The Start button stays in place during startup, so that Cancel does not appear under the pointer.
         Nodes.show(start, phase == LocalViewModel.Phase.STOPPED || phase == LocalViewModel.Phase.STARTING);
         start.setDisable(phase == LocalViewModel.Phase.STARTING);
         Nodes.show(choose, phase == LocalViewModel.Phase.STOPPED && failure.isEmpty());

@@ -158,7 +158,7 @@ public final class LocalClusters implements AutoCloseable {
     }
 
     /**
-     * Stores the memory of a cluster that is not running.
+     * Saves the per-member memory setting of a stopped cluster.
      *
      * @param done receives the error, if there is one
      */
@@ -210,7 +210,7 @@ public final class LocalClusters implements AutoCloseable {
         try {
             return home.clusters().stream().map(LocalClusters::known).toList();
         } catch (IOException _) {
-            // Starting a cluster will report why the folder is unusable.
+            // List no clusters. The error is reported when the user tries to start one.
             return List.of();
         }
     }

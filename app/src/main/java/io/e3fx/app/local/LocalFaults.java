@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Caches the injected faults of a local cluster. They are read after each cluster event, and otherwise rarely, for those
- * that were injected through the admin API. Confined to the FX thread.
+ * Caches the injected faults of a local cluster. The cache is refreshed after each cluster event, and also at long
+ * intervals to pick up faults injected through the admin API. Confined to the FX thread.
  */
 final class LocalFaults {
 
@@ -41,7 +41,7 @@ final class LocalFaults {
                 now.plus(fault.remaining()));
     }
 
-    /** The faults that have not expired; starts a read if the cache is old. */
+    /** Returns the cached faults that have not expired, and starts a refresh if the cache is stale. */
     List<InjectedFault> current() {
         Instant now = clock.instant();
         if (!isReading && now.isAfter(nextRead)) {
@@ -52,7 +52,7 @@ final class LocalFaults {
         return faults.stream().filter(fault -> fault.endsAt().isAfter(now)).toList();
     }
 
-    /** Makes the next call of {@link #current} read again. */
+    /** Makes the next call to {@link #current} refresh the cache. */
     void invalidate() {
         nextRead = Instant.MIN;
     }

@@ -259,7 +259,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         } else if (command instanceof ClusterCommand.Kill(String member)) {
             terminate(member, command);
         } else if (command instanceof ClusterCommand.StartAfter) {
-            // A failed start is reported by a cluster event.
+            // Clear the failure; a cluster event reports it again if the start fails.
             failure.set(Optional.empty());
             submit(command, _ -> {});
         } else {
@@ -282,7 +282,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         background.run(() -> control.commandReceiver().flatMap(receiver -> attempt(receiver, command)), done);
     }
 
-    /** Blocks, and returns the error message if the command failed. */
+    /** Runs the command and returns the error message if it fails. Blocks. */
     private Optional<String> attempt(ClusterCommand.Receiver receiver, ClusterCommand command) {
         try {
             var _ = receiver.executeCommand(command);
@@ -396,7 +396,10 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         reportHealth();
     }
 
-    /** Applies a preference at each start and when it changes. A cluster that was found running keeps its own setting. */
+    /**
+     * Applies the keep-running preference whenever the cluster starts or the preference changes. A cluster that was
+     * already running when the app found it keeps its own setting.
+     */
     public Subscription keepRunningWhen(ObservableValue<Boolean> isPreferred) {
         Runnable apply = () -> {
             if (origin.get() == ClusterControl.Origin.STARTED && keptRunning.get() != isPreferred.getValue()) {

@@ -6,7 +6,7 @@ import io.e3fx.icons.Icon;
 import javafx.scene.Node;
 import javafx.stage.Window;
 
-/** Changes the memory of a stopped cluster. */
+/** Changes the per-member memory setting of a stopped cluster. */
 public final class MemoryDialog extends RequestDialog {
 
     private final LocalClusters clusters;

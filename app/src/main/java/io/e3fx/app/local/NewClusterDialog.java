@@ -67,7 +67,8 @@ public final class NewClusterDialog extends RequestDialog {
         this.start = start;
         memory = new MemoryField(Optional.empty(), texts);
         name.setId("new-cluster-name");
-        // A copy does not become the default cluster, and one member needs the least memory.
+        // A cluster created from a snapshot should not take the default cluster's name. It defaults to one member, to
+        // save memory.
         name.setText(NewCluster.freeName(
                 snapshot.isEmpty()
                         ? taken

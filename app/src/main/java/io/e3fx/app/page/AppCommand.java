@@ -15,30 +15,33 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
 
     /** The place of a command in the menu. */
     public enum Place {
-        /** Placed explicitly by the menu. Available without a cluster. */
+        /** The menu bar positions the command explicitly. The command is available without an open cluster. */
         WINDOW,
-        /** Placed explicitly by the menu. Like all the following places, requires an open cluster. */
+        /**
+         * The menu bar positions the command explicitly. Commands in this and all following places require an open
+         * cluster.
+         */
         PAGE,
-        /** With the pages of the navigation rail. */
+        /** Next to the commands that open the pages of the navigation rail. */
         RAIL,
         /** At the top of the Edit menu. */
         EDIT,
-        /** With the search commands, and in the tree's context menu. */
+        /** Next to the search commands, and in the tree's context menu. */
         FIND,
         /** In the Cluster menu. */
         CLUSTER,
-        /** With import and export, in the File menu. */
+        /** In the File menu, next to import and export. */
         KEYS,
         /** In the History submenu of the Key menu and of the tree's menu. */
         PAST,
-        /** With the marks of the selected key, in the Key menu and the tree's menu. */
+        /** Next to the bookmark and watch commands, in the Key menu and the tree's context menu. */
         MARK
     }
 
     /** On macOS Command+H hides the window. */
     private static final String REPLACE_KEYS = Shortcuts.IS_MAC ? "Shortcut+Alt+F" : "Shortcut+H";
 
-    /** On macOS Option with an arrow key moves by words. */
+    /** On macOS, Option+arrow is already used to move the cursor by words. */
     public static final AppCommand BACK = new AppCommand(
             "back", Icon.CHEVRON_LEFT, Shortcuts.IS_MAC ? "Shortcut+Open Bracket" : "Alt+Left", Place.PAGE);
 

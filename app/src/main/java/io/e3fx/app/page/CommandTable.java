@@ -54,7 +54,7 @@ public final class CommandTable {
         isEnabled.set(false);
     }
 
-    /** The commands with an action here. */
+    /** The commands that have an action in this table. */
     public Set<AppCommand> commands() {
         return Set.copyOf(actions.keySet());
     }

@@ -60,7 +60,10 @@ public record ConnectionStatus(
         return failure.filter(cause -> cause.is(Reason.OTHER_CLUSTER)).isPresent();
     }
 
-    /** Whether the cluster requires a user, or has rejected the password or, in the v2 API, the watch. */
+    /**
+     * Whether the user must sign in: the cluster requires credentials, has rejected the password, or (v2 only) has
+     * denied the watch.
+     */
     public boolean needsLogin() {
         return failure.filter(EtcdException::mayNeedLogin).isPresent();
     }

@@ -13,7 +13,7 @@ final class DetachDialog extends RequestDialog {
 
     private final Runnable change;
 
-    /** Names a leased key of the selection if one is known. */
+    /** Creates the dialog. The warning names one of the selected keys that has a lease, if such a key is known. */
     DetachDialog(Window owner, TtlRequests.Expiring leased, Texts texts, Runnable change) {
         super(owner, Icon.WARNING, texts.get("detach.title"), texts.get("detach.action"), texts.get("cancel"));
         this.change = change;

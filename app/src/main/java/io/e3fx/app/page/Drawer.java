@@ -20,7 +20,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
-/** Panes below the keys, one at a time. The bar with their names is always shown. */
+/**
+ * A collapsible area at the bottom of the Keys page that shows one tool pane at a time. The bar with the pane names is
+ * always visible.
+ */
 public final class Drawer extends BorderPane {
 
     /** Enough to see the tree's filter and some lines above an open pane. */
@@ -174,8 +177,9 @@ public final class Drawer extends BorderPane {
     private void show(Pane pane) {
         if (open.isEmpty()) {
             split.getItems().add(shown);
-            // Lay out the empty pane first, because that pass applies its minimum height and moves the divider. Skip
-            // this without a size, which would push the main area's dividers to their limits.
+            // Lay out the empty pane first, because that pass applies the pane's minimum height and moves the divider.
+            // Skip this while the drawer has no size, because the pass would then push the main area's dividers to
+            // their limits.
             split.applyCss();
             if (split.getHeight() > 0) {
                 split.layout();

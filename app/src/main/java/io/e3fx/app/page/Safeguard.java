@@ -20,8 +20,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /**
- * Marks the page of a read-only or production cluster, and confirms dangerous changes. The client enforces read-only
- * mode; this class only warns early. Confined to the FX thread.
+ * Shows banners on the page of a read-only or production cluster, and confirms dangerous changes. The client enforces
+ * read-only mode; this class only warns early. Confined to the FX thread.
  */
 public final class Safeguard {
 
@@ -73,7 +73,7 @@ public final class Safeguard {
         show();
     }
 
-    /** The marks at the top of the page. */
+    /** The safeguard banners at the top of the page. */
     public VBox marks() {
         return marks;
     }
@@ -93,7 +93,7 @@ public final class Safeguard {
         return isProduction.getReadOnlyProperty();
     }
 
-    /** Keeps the marks up to date. */
+    /** Keeps the banners up to date. */
     public Subscription follow() {
         return Subscription.combine(
                 cluster.guardStateProperty().subscribe(() -> show()),
@@ -127,7 +127,10 @@ public final class Safeguard {
         return isAllowed;
     }
 
-    /** Runs a change of these keys that bypasses {@link ShownCluster#access}, unless the Kubernetes guard blocks it. */
+    /**
+     * Checks the keys against the Kubernetes guard, then runs the change if it is allowed. Use this for changes that
+     * bypass {@link ShownCluster#access}.
+     */
     public void beforeChanging(List<Key> keys, Runnable change) {
         var _ = context.background()
                 .request(

@@ -22,7 +22,7 @@ public interface ShownCluster {
     /** Reads and writes keys, and keeps a journal of the writes for undo. */
     KeyAccess access();
 
-    /** Protects Kubernetes keys; {@link #access} asks it before each write. */
+    /** The guard that protects Kubernetes keys. {@link #access} consults it before each write. */
     KubernetesGuard kubernetesGuard();
 
     /** The state of the {@link #kubernetesGuard}. */

@@ -6,7 +6,7 @@ package io.e3fx.app.page;
  */
 public interface Tool extends AutoCloseable {
 
-    /** Registers its commands, and adds its views. */
+    /** Registers the tool's commands and adds its views. */
     void addTo(CommandTable commands, ToolPanes panes);
 
     @Override

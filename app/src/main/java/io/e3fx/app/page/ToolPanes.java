@@ -68,7 +68,7 @@ public final class ToolPanes extends BorderPane {
         pages = new Deck(rail, content -> {
             boolean isCluster = content.equals(section);
             head.setCenter(isCluster ? tabs : null);
-            // Killing a member raises a banner, which must not move the members' buttons under the pointer.
+            // Killing a member shows a banner, which must not shift the member buttons under the pointer.
             head.setBottom(null);
             body.setBottom(isCluster ? banners : null);
             head.setBottom(isCluster ? null : banners);
@@ -128,7 +128,10 @@ public final class ToolPanes extends BorderPane {
         head.setTop(strip);
     }
 
-    /** Puts a node above the content of every page, but below that of the Cluster page. It takes no space while it is not managed. */
+    /**
+     * Adds a banner to every page: below the content on the Cluster page, and above the content elsewhere. An unmanaged
+     * banner takes no space.
+     */
     public void addBanner(Node banner) {
         banners.getChildren().add(banner);
     }

@@ -36,7 +36,7 @@ public final class WritePermissions {
         this.reads = new Latest(background);
     }
 
-    /** Each denied command, with a selected key or directory that may not be written. */
+    /** Maps each denied command to a selected key or directory that the user may not write. */
     public ReadOnlyObjectProperty<Map<AppCommand, Key>> deniedProperty() {
         return denied.getReadOnlyProperty();
     }

@@ -85,7 +85,7 @@ public final class ClusterLeases {
                 leases.stream().flatMap(Optional::stream).toList(), ids.size() - leases.size() + failures.size());
     }
 
-    /** The lease of a key; absent when it has none, or none that the user may see. */
+    /** Returns the key's lease; empty if the key has no lease or the user may not read it. */
     public Optional<Lease> ofKey(Key key) throws InterruptedException {
         try {
             return polls.ofKey(key);
@@ -100,8 +100,8 @@ public final class ClusterLeases {
     }
 
     /**
-     * Revokes a lease, deleting its keys, unless keys have been attached since it was shown. The check is not atomic: a
-     * key attached just after it is deleted too.
+     * Revokes a lease and deletes its keys, unless more keys were attached after the user saw the lease. The check is
+     * not atomic: a key attached between the check and the revocation is deleted too.
      *
      * @return the current lease if it was not revoked
      */

@@ -24,7 +24,7 @@ final class GuardedKeys implements KeyAccess {
     private final KubernetesGuard guard;
     private final boolean isTask;
 
-    /** A task that was allowed to import Kubernetes objects must not be stopped halfway by its own writes. */
+    /** Prevents a task that was allowed to import Kubernetes objects from triggering the guard with its own writes. */
     private volatile boolean isImporting;
 
     GuardedKeys(KeyAccess keys, KubernetesGuard guard, boolean isTask) {

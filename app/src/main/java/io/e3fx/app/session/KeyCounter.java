@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps the key count of one keyspace current without loading the cluster: counts again only after a change, and pauses for
- * a multiple of the time that the last count took. Used by one thread.
+ * Keeps a keyspace's key count up to date with little load on the cluster. It recounts only after a change, and waits
+ * between counts for a multiple of the last count's duration. Used by one thread.
  */
 final class KeyCounter {
 
@@ -40,10 +40,11 @@ final class KeyCounter {
     }
 
     /**
-     * Sends the requests that are due, if any.
+     * Sends any requests that are due.
      *
-     * @param watchedIndex of the last creation or deletion, if a watch reports them; otherwise the cluster is probed
-     * @return the count; absent until one has succeeded
+     * @param watchedIndex the revision of the last create or delete that a watch reported; if empty, the cluster is
+     *     probed for changes
+     * @return the count; empty until the first count succeeds
      */
     Optional<KeyCount> update(OptionalLong watchedIndex) throws EtcdException, InterruptedException {
         changedIndex = Math.max(changedIndex, watchedIndex.orElse(0));
@@ -55,7 +56,8 @@ final class KeyCounter {
                 recount();
             }
         } catch (UnexpectedReplyException e) {
-            // An API that has served a count is not disabled; a proxy may have failed once.
+            // If an earlier count succeeded, the API is enabled and this may be a transient proxy error, so keep that
+            // count.
             return Optional.of(count.orElseThrow(() -> e).outdated());
         } catch (RuntimeException defect) {
             var _ = Polling.report(defect);
@@ -64,7 +66,9 @@ final class KeyCounter {
         return isOutdated() ? count.map(KeyCount::outdated) : count;
     }
 
-    /** With v2 auth, each request costs the server a password hash. */
+    /**
+     * Probes for changes. This is not free: with v2 authentication, the server hashes the password for each request.
+     */
     private void probe() throws EtcdException, InterruptedException {
         Instant start = clock.instant();
         changedIndex = client.newestIndex(directory);
@@ -83,7 +87,10 @@ final class KeyCounter {
         }
     }
 
-    /** The time of a small count is mostly network latency; that of a large one blocks etcd's index. */
+    /**
+     * Larger keyspaces get a longer pause: counting many keys blocks etcd's index, whereas a small count is mostly
+     * network latency.
+     */
     private static int pauseFactor(KeyCount last) {
         return last.precision() == KeyCount.Precision.AT_LEAST
                 ? BOUNDED_PAUSE_FACTOR

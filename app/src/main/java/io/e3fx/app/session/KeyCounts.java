@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The keyspaces that a cluster is known to have. Immutable.
+ * The keyspaces that a cluster is known to serve, with their key counts. Immutable.
  *
- * @param served the count of each; absent if the user may not read it
+ * @param served the key count per API version; empty if the user may not read that keyspace
  */
 public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
 

@@ -29,8 +29,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The v2 and v3 keyspaces of one cluster: creates their sessions, finds out which of them the cluster serves, and counts
- * their keys. Only the session that is shown polls the members; the other one follows what it finds. Thread-safe.
+ * Manages the v2 and v3 keyspaces of one cluster: creates their sessions, detects which APIs the cluster serves, and
+ * counts their keys. Only the displayed session polls the members, and it shares the results with the other session.
+ * Thread-safe.
  */
 public final class Keyspaces implements AutoCloseable {
 
@@ -98,7 +99,7 @@ public final class Keyspaces implements AutoCloseable {
         counters.clear();
     }
 
-    /** Counts a keyspace unless that is in progress, or its API is known to be disabled. */
+    /** Starts counting a keyspace's keys, unless a counter is already running or the API is known to be disabled. */
     private synchronized void startCounting(ApiVersion api, Opened trigger) {
         Thread running = counters.get(api);
         if (!isClosed && !disabled.contains(api) && (running == null || !running.isAlive())) {
@@ -108,7 +109,10 @@ public final class Keyspaces implements AutoCloseable {
         }
     }
 
-    /** Gives up if the API has never responded, or rejects the user; the next reconnect tries again. */
+    /**
+     * Runs the counting loop. Gives up if the API has never responded or rejects the user; the next reconnect tries
+     * again.
+     */
     private void count(ConnectionSettings access) {
         ApiVersion api = access.api();
         RequestLog log = new RequestLog(LoggedRequest.Origin.POLL, clock, this::log);
@@ -130,7 +134,7 @@ public final class Keyspaces implements AutoCloseable {
                 change(all -> all.without(api));
             }
         } catch (EtcdException _) {
-            // A port that serves only gRPC is indistinguishable from an outage.
+            // Do not mark the API as disabled: a port that serves only gRPC is indistinguishable from an outage.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -142,7 +146,7 @@ public final class Keyspaces implements AutoCloseable {
         try {
             report(api, counter.update(watched));
         } catch (UnavailableException _) {
-            // The page reports an outage; the last count stays.
+            // Keep the last count. The page reports the outage.
             served(api);
         }
     }
@@ -163,7 +167,7 @@ public final class Keyspaces implements AutoCloseable {
         change(all -> all.with(api, count));
     }
 
-    /** Ignores a counter that was stopped. */
+    /** Updates the counts, ignoring updates from a counter thread that has been stopped. */
     private synchronized void change(UnaryOperator<KeyCounts> change) {
         KeyCounts next = change.apply(counts);
         if (!next.equals(counts) && !Thread.currentThread().isInterrupted()) {
@@ -213,7 +217,7 @@ public final class Keyspaces implements AutoCloseable {
                 case WatchUpdate.Stale stale -> {
                     isLive = false;
                     if (stale.failure() instanceof RejectedException) {
-                        // The other API has its own users, and may accept this one.
+                        // The other API has separate users, and may accept these credentials.
                         report(api, Optional.empty());
                         startCounting(api.other(), this);
                     }
@@ -221,7 +225,10 @@ public final class Keyspaces implements AutoCloseable {
             }
         }
 
-        /** A session that is rejected sees all members as down, which says nothing about the other API. */
+        /**
+         * Shares the member states with the other API's session, but only while this session is live: a rejected
+         * session sees all members as down.
+         */
         private void share(Map<Endpoint, ObservedState> observedStates) {
             Opened other = opened.get(session.access().api().other());
             if (other != null && isLive) {

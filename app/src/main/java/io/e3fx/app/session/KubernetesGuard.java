@@ -49,10 +49,10 @@ public final class KubernetesGuard {
     private static final ValueSample.Bounds ONE_PAGE = new ValueSample.Bounds(8, 1);
     private static final int MAX_PARENTS = 8;
 
-    /** Where to look if the keyspace is too large for its sample. */
+    /** The prefixes to check when the keyspace is too large to sample completely. */
     private static final List<Key> USUAL_PREFIXES = List.of(Key.of("/registry"), Key.of("/kubernetes.io"));
 
-    /** The gateway's writes that cannot change a key. */
+    /** Matches the paths of write requests that cannot change a v3 key. */
     private static final Pattern KEYLESS =
             Pattern.compile("/v2/.*|/v3\\w*/(maintenance/.*|auth/.*|cluster/.*|kv/compaction|lease/(grant|keepalive))");
 
@@ -125,7 +125,7 @@ public final class KubernetesGuard {
         } catch (EtcdException failure) {
             throw state() == State.GUARDING ? new RejectedException(EtcdError.READ_ONLY) : failure;
         } catch (InterruptedException _) {
-            // The write has not been sent, so its outcome is not unknown.
+            // The write has not been sent, so report a definite failure instead of an unknown outcome.
             Thread.currentThread().interrupt();
             throw new ClientException(Reason.UNREACHABLE, "interrupted");
         }
@@ -149,7 +149,7 @@ public final class KubernetesGuard {
         };
     }
 
-    /** A key of a request may begin a range, so its whole directory counts. */
+    /** Returns the parent directory of each key in the request, because the key may be the start of a range. */
     private static List<Key> directoriesNamedIn(RawRequest request) {
         List<Key> directories = new ArrayList<>();
         REQUEST_KEY
@@ -161,13 +161,13 @@ public final class KubernetesGuard {
                         directories.add(Key.of(Bytes.ofBase64(found.group(1)), Key.SLASH)
                                 .parent());
                     } catch (IllegalArgumentException _) {
-                        // The cluster rejects the request.
+                        // Ignore invalid base64: the cluster will reject the request.
                     }
                 });
         return directories.stream().distinct().toList();
     }
 
-    /** A write waits for a sample that is in progress. */
+    /** Samples the keyspace if needed. If another thread is already sampling, waits for it to finish. */
     private void sampleKeyspace() throws EtcdException, InterruptedException {
         sampling.lockInterruptibly();
         boolean isDone = false;

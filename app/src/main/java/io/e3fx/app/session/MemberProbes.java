@@ -90,7 +90,7 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
     @Override
     public OptionalLong read(ObservedMember member) throws InterruptedException {
         if (member.status().isEmpty()) {
-            // Without the size of the database the quota is of no use.
+            // The quota is useless without the database size, which comes from the status.
             return OptionalLong.empty();
         }
         OptionalLong reported = member.status().get().quotaBytes();

@@ -161,7 +161,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     /** The stored ID of one of this cluster's keyspaces. */
     Optional<String> clusterId(ApiVersion api) {
-        // Clusters that were started with the same flags have the same ID, also on different hosts.
+        // Include the SSH host, because clusters started with the same flags have the same ID even on different hosts.
         String host = access.sshHost().map(ssh -> "-" + ssh.digest()).orElse("");
         return cluster.id().map(id -> api == ApiVersion.V2 ? id + host : id + host + "-" + api);
     }
@@ -176,7 +176,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         poll.setPaused(!isPolling);
     }
 
-    /** Separate clusters with default flags have equal IDs, so an endpoint must match too. */
+    /** Separate clusters started with default flags have the same ID, so the sessions must also share an endpoint. */
     @Override
     public boolean hasSameKeys(KeyspaceSession other) {
         return other instanceof Session session
@@ -230,7 +230,10 @@ public final class Session implements KeyspaceSession, RawRequests {
         return keys;
     }
 
-    /** Every refresh lists the start directory, and so restarts the watch if the user's permissions have changed. */
+    /**
+     * Every refresh lists the start directory. If that listing shows that the user's permissions have changed, the
+     * watch is restarted.
+     */
     private KeyAccess keysOf(V3Client reader) {
         return reader.keys(access.start(), watch::restart);
     }

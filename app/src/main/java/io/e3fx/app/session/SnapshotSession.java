@@ -74,7 +74,7 @@ public final class SnapshotSession implements KeyspaceSession {
         return new SnapshotSession(path, SnapshotIndex.open(path, freeBytes / 2, progress), separator, scheduler);
     }
 
-    /** Hands this session to one page, which closes it. */
+    /** Returns an opener that passes this session to a single page, which is then responsible for closing it. */
     public Opener opener() {
         return (updates, _, _) -> {
             feed = updates;
@@ -146,7 +146,7 @@ public final class SnapshotSession implements KeyspaceSession {
         return Optional.of(new ClusterAccounts(client.accounts(), client.accounts(), Optional.empty()));
     }
 
-    /** The keys never change, so the page is current at once. */
+    /** Reports the session as up to date immediately, because a snapshot never changes. */
     @Override
     public void start() {
         feed.accept(new WatchUpdate.Reload(summary.revision()));

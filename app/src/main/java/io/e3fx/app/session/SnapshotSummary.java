@@ -22,7 +22,9 @@ public record SnapshotSummary(
         boolean hasHash,
         LaterWrites laterWrites) {
 
-    /** The name of the file; the whole path of a member's database, since all of those have the same name. */
+    /**
+     * Returns the file name. For a member's database, returns the full path, because all such files have the same name.
+     */
     public String name() {
         Path name = path.getFileName();
         return name == null || name.toString().equals("db") ? path.toString() : name.toString();

@@ -70,7 +70,10 @@ final class ClusterTabs implements AutoCloseable {
         return pane.getTabs().stream().flatMap(tab -> pages(tab).stream()).toList();
     }
 
-    /** The title of this cluster's tab, with the API if the cluster has both; empty when it is closed. */
+    /**
+     * Returns the title of the cluster's tab, including the API version if the cluster serves both; empty if the tab is
+     * closed.
+     */
     String title(ShownCluster cluster) {
         for (Tab tab : pane.getTabs()) {
             if (page(tab, cluster).isPresent()) {

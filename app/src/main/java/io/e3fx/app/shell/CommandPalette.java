@@ -119,7 +119,9 @@ final class CommandPalette extends VBox {
         select(0);
     }
 
-    /** A typed path can be opened at once; matching keys follow below, so that the selection does not move. */
+    /**
+     * Lists a typed path immediately. Matching keys are appended later, below it, so that the selection does not move.
+     */
     private void findKeys(Workspace shown, String typed) {
         ClusterViewModel cluster = shown.cluster();
         PathNames names = new PathNames(

@@ -230,7 +230,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
             Optional<SshFailure> failure =
                     access.ssh().isPresent() ? access.ssh().get().open() : Optional.empty();
             if (failure.isPresent()) {
-                // A check would repeat the login and its prompts.
+                // Show the error instead of running the connection check, which would repeat the SSH login and its
+                // prompts.
                 return () -> host.warn(
                         failure.get().describe(this::text),
                         text("connect.options"),

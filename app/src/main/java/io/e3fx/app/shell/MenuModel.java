@@ -26,7 +26,9 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
-/** The menu bar: every command with its shortcut, except those that the shown keyspace does not have. */
+/**
+ * The menu bar. It lists every command with its shortcut, except commands that the displayed keyspace does not support.
+ */
 final class MenuModel {
 
     private static final List<AppCommand> FIRST = List.of(
@@ -74,7 +76,7 @@ final class MenuModel {
         });
     }
 
-    /** Hides empty submenus, and separators that separate nothing. Returns whether an item is left. */
+    /** Hides empty submenus and redundant separators. Returns whether the menu still has a visible item. */
     private static boolean tidy(Menu menu) {
         boolean hasItems = false;
         Optional<MenuItem> separator = Optional.empty();
@@ -114,7 +116,10 @@ final class MenuModel {
         }
     }
 
-    /** Plus has its own key on some keyboards, and shares the equals key on others. */
+    /**
+     * Returns the zoom command for a key press. The plus sign has its own key on some keyboards, and shares the equals
+     * key on others.
+     */
     private static Optional<AppCommand> zoom(KeyEvent press) {
         if (!press.isShortcutDown() || press.isAltDown()) {
             return Optional.empty();

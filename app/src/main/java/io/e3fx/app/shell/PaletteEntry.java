@@ -30,7 +30,10 @@ record PaletteEntry(String group, String title, String keys, boolean isEnabled, 
         return new PaletteEntry(action.group(), action.title(), "", true, false, action.run());
     }
 
-    /** Lists the visible menu items, followed by the actions whose title differs from every enabled item's. */
+    /**
+     * Lists the visible menu items, followed by the actions. An action is omitted if an enabled menu item has the same
+     * title.
+     */
     static List<PaletteEntry> of(List<Menu> menus, List<PaletteAction> actions) {
         List<PaletteEntry> entries = new ArrayList<>();
         menus.forEach(menu -> collect(menu, MNEMONIC.matcher(menu.getText()).replaceAll(""), entries));
@@ -64,7 +67,10 @@ record PaletteEntry(String group, String title, String keys, boolean isEnabled, 
         }
     }
 
-    /** The entries that contain every typed word; first those whose title begins with the text, then contains it. */
+    /**
+     * Returns the entries that contain every typed word. Titles that start with the typed text come first, followed by
+     * titles that contain it.
+     */
     static List<PaletteEntry> matching(List<PaletteEntry> entries, String typed) {
         String wanted = typed.strip().toLowerCase(Locale.ROOT);
         List<String> words = List.of(wanted.split("\\s+"));

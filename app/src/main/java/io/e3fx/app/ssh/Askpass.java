@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@code SSH_ASKPASS} program of one ssh and its jump hosts, in a private directory. It writes the prompt to a file,
- * signals that on ssh's standard error, and reads the reply from a FIFO, so no secret reaches the disk. Needs POSIX.
+ * The {@code SSH_ASKPASS} program for one ssh process and its jump hosts, kept in a private directory. The program
+ * writes the prompt to a file, announces it on ssh's standard error, and reads the reply from a FIFO, so no secret
+ * reaches the disk. Requires POSIX.
  */
 final class Askpass implements AutoCloseable {
 
@@ -36,7 +37,7 @@ final class Askpass implements AutoCloseable {
             if (new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor() != 0) {
                 throw new IOException("cannot create " + fifo);
             }
-            // Opening a FIFO only for writing would block.
+            // Open the FIFO for reading too, because a write-only open blocks until there is a reader.
             replies = new RandomAccessFile(fifo.toFile(), "rw");
         } catch (IOException | InterruptedException e) {
             delete();
@@ -62,7 +63,7 @@ final class Askpass implements AutoCloseable {
     }
 
     void reply(String text) throws IOException {
-        // ssh reads at most 1023 bytes, and a full FIFO would block.
+        // Limit the reply's length: ssh reads at most 1023 bytes, and writing to a full FIFO would block.
         String line = text.lines().findFirst().orElse("");
         replies.write((line.substring(0, Math.min(line.length(), 1023)) + "\n").getBytes(StandardCharsets.UTF_8));
     }

@@ -31,24 +31,24 @@ final class SshAttempt {
 
     /** Overrides the ssh_config(5) options that would break the tunnel. The user's login options are left alone. */
     private static final List<String> OVERRIDES = List.of(
-            // An older ssh rejects some of the options below. This replaces the user's own list, so it must match
-            // everything.
+            // Older ssh versions reject some of the options below. This setting replaces the user's IgnoreUnknown list,
+            // so it must match every option.
             "IgnoreUnknown=*",
             "ServerAliveInterval=10",
             "ServerAliveCountMax=3",
-            // A shared connection or a background process would outlive this one, and with it the forwarding.
+            // A shared connection or a background process would keep the forwarding open after this ssh process exits.
             "ControlPath=none",
             "ForkAfterAuthentication=no",
-            // Clearing forwardings would also clear -D.
+            // ClearAllForwardings=yes would also remove our -D forwarding.
             "ClearAllForwardings=no",
-            // A LocalForward of the user's configuration may be in use by a terminal.
+            // The port of a LocalForward in the user's configuration may already be in use by another ssh session.
             "ExitOnForwardFailure=no",
             // A timeout would close an idle watch.
             "ChannelTimeout=none",
             "RemoteCommand=none",
             "RequestTTY=no",
             "Tunnel=no",
-            // The output is parsed.
+            // The app parses ssh's output, so the log level must be fixed.
             "LogLevel=INFO",
             "LogVerbose=none");
 
@@ -63,8 +63,8 @@ final class SshAttempt {
     private boolean isReady;
 
     /**
-     * Whether {@code AddressFamily inet6} has kept ssh from listening on 127.0.0.1. The option is overridden only then,
-     * because some hosts are reachable only with the user's {@code AddressFamily inet}.
+     * Whether the user's {@code AddressFamily inet6} prevented ssh from listening on 127.0.0.1. The option is
+     * overridden only in that case, because other users need {@code AddressFamily inet} to reach their hosts.
      */
     private boolean needsIpv4;
 
@@ -99,7 +99,8 @@ final class SshAttempt {
         } catch (IOException e) {
             return new SshFailure(host, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
         } catch (RuntimeException defect) {
-            // Reported and retried like a dropped connection; otherwise the tunnel would stay "connecting".
+            // Treat this like a dropped connection, so that it is reported and retried. Otherwise the tunnel would stay
+            // "connecting".
             return new SshFailure(host, Kind.DISCONNECTED, defect.toString());
         }
     }
@@ -136,7 +137,7 @@ final class SshAttempt {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("-N", "-D", socks.getHostString() + ":" + socks.getPort()));
         List<String> options = new ArrayList<>(OVERRIDES);
-        // Runs after the login, when the port is open.
+        // ssh runs the LocalCommand after the login, once the forwarded port is open.
         options.addAll(List.of("PermitLocalCommand=yes", "LocalCommand=echo " + readyLine));
         if (needsIpv4) {
             options.add("AddressFamily=any");
@@ -173,7 +174,7 @@ final class SshAttempt {
             } else if (line.startsWith("Host key for ") && line.contains(" has changed")) {
                 return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
             } else if (line.contains("REVOKED HOST KEY") || line.contains("disabled to avoid man-in-the-middle")) {
-                // With StrictHostKeyChecking=no, ssh would continue.
+                // Fail explicitly, because with StrictHostKeyChecking=no ssh would continue despite the changed key.
                 return new SshFailure(host, Kind.CHANGED_KEY, offendingKey());
             } else if (line.contains("getaddrinfo(" + socks.getHostString() + ")") && !needsIpv4 && !isReady) {
                 needsIpv4 = true;

@@ -28,7 +28,7 @@ public record SshFailure(SshHost host, Kind kind, String details) {
         DISCONNECTED
     }
 
-    /** Classifies the last lines of an ssh that has exited. */
+    /** Classifies a failure from the last output lines of an ssh process that has exited. */
     static SshFailure of(SshHost host, List<String> lines) {
         for (String line : lines) {
             if (line.startsWith("Host key verification failed")) {
@@ -42,7 +42,7 @@ public record SshFailure(SshHost host, Kind kind, String details) {
                 host, Kind.DISCONNECTED, String.join(" ", lines.subList(Math.max(0, lines.size() - 2), lines.size())));
     }
 
-    /** The message for the user, from a lookup of texts by key and arguments. */
+    /** Returns the message for the user. {@code texts} formats a bundle key with its arguments. */
     public String describe(BiFunction<String, Object[], String> texts) {
         return (texts.apply("ssh.failure." + kind, new Object[] {host}) + " " + details).strip();
     }

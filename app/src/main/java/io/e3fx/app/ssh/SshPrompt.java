@@ -20,7 +20,10 @@ public record SshPrompt(SshHost host, String text) {
         Optional<String> ask(SshPrompt prompt) throws InterruptedException;
     }
 
-    /** Whether it asks to confirm a host key. Prompts that a server wrote start with "(user@host)". */
+    /**
+     * Whether this prompt asks to confirm a host key. Prompts sent by the server, which start with "(user@host)", never
+     * count.
+     */
     public boolean isHostKey() {
         return !text.startsWith("(") && text.contains("(yes/no");
     }

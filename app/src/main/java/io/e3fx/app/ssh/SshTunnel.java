@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SshTunnel implements Tunnel {
 
-    /** Lets a tab take over from the connection check without a second login. */
+    /**
+     * How long ssh keeps running after the last hold is released, so that a new tab can reuse the connection check's
+     * login.
+     */
     private static final Duration LINGER = Duration.ofSeconds(3);
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
@@ -81,7 +84,10 @@ public final class SshTunnel implements Tunnel {
         };
     }
 
-    /** Reconnects at once if the tunnel is held and down. May prompt, so only an action of the user should call it. */
+    /**
+     * Reconnects immediately if the tunnel is held but down. This may show a prompt, so call it only in response to a
+     * user action.
+     */
     public synchronized void retry() {
         if (state instanceof State.Down) {
             set(new State.Connecting());
@@ -97,7 +103,7 @@ public final class SshTunnel implements Tunnel {
                 : failure;
     }
 
-    /** The last failure since the tunnel was up. */
+    /** The most recent failure; cleared when the tunnel comes up. */
     public synchronized Optional<SshFailure> failure() {
         return failure;
     }
@@ -119,7 +125,7 @@ public final class SshTunnel implements Tunnel {
 
     private synchronized InetSocketAddress socks(Duration timeout) throws IOException {
         try {
-            // A reconnect may take long, and requests should fail meanwhile.
+            // Do not wait for a reconnect after a failure: it may take long, and requests should fail fast.
             await(() -> !(state instanceof State.Connecting) || failure.isPresent(), timeout);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -16,13 +16,13 @@ public final class SshTunnels implements AutoCloseable {
         this(List.of("ssh"), prompts);
     }
 
-    /** Uses this program and its first arguments. */
+    /** Uses the given ssh executable and leading arguments. */
     public SshTunnels(List<String> program, SshPrompt.Handler prompts) {
         this.program = List.copyOf(program);
         this.prompts = prompts;
     }
 
-    /** The tunnel to a host. Nothing runs until it is held. */
+    /** Returns the tunnel to a host. ssh does not start until a caller acquires a hold on the tunnel. */
     public SshTunnel to(SshHost host) {
         return tunnels.computeIfAbsent(host, _ -> new SshTunnel(program, host, prompts));
     }

@@ -48,9 +48,10 @@ public final class Background {
     }
 
     /**
-     * Runs one round of a poll like a {@link #request}.
+     * Like {@link #request}, for one round of a poll.
      *
-     * @param ended runs on the FX thread first, also after a bug, so that the next round can start
+     * @param ended runs on the FX thread before the other callbacks, even after an unexpected exception, so that the
+     *     next round can start
      */
     public <T> void poll(
             Retries.Call<T> work, Runnable ended, Consumer<? super T> done, Consumer<? super EtcdException> failed) {

@@ -35,7 +35,7 @@ public record Controls(Texts texts, String feature) {
         return texts.get(feature + "." + name, arguments);
     }
 
-    /** Gives a node only its ID. */
+    /** Sets the node's ID, without a label or tooltip. */
     public <N extends Node> N id(String name, N node) {
         node.setId((feature + "-" + name).replace('.', '-'));
         return node;
@@ -126,7 +126,7 @@ public record Controls(Texts texts, String feature) {
         };
     }
 
-    /** A list whose cells are cleared, and then drawn by {@code render} unless they are empty. */
+    /** Creates a list. On each update a cell is cleared, and {@code render} then fills it if it has an item. */
     public <T> ListView<T> list(String name, BiConsumer<Labeled, T> render) {
         ListView<T> list = named(name, new ListView<>());
         list.setCellFactory(_ -> new ListCell<>() {

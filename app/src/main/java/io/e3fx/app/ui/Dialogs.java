@@ -100,9 +100,8 @@ public final class Dialogs {
     }
 
     /**
-     * The height of the title bar and the borders. A scene follows a resized window only after the window manager has
-     * responded. Until then the difference in height is meaningless, so the bottom border is assumed to equal the left
-     * one.
+     * Returns the combined height of the title bar and borders. After a resize, the scene's height is outdated until
+     * the window manager responds. During that time, the bottom border is assumed to be as thick as the left border.
      */
     private static double frameHeight(Scene scene) {
         double bottom = scene.getWindow().getHeight() - scene.getHeight() - scene.getY();

@@ -71,7 +71,7 @@ public final class Form extends RequestDialog {
         return this;
     }
 
-    /** Shows the dialog. If the user confirms, it closes and then runs the action. */
+    /** Shows the dialog. If the user confirms, closes the dialog and then runs the action. */
     public void confirm(Runnable confirmed) {
         submit(_ -> {
             close();

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 public final class FxBatch<T> {
 
-    /** Holds a thousand items per second during a ten-second freeze, about as long as a user would wait. */
+    /** Enough for 1,000 items per second during a ten-second UI freeze, which is about as long as a user would wait. */
     static final int MAX_PENDING = 10_000;
 
     /** Ten updates per second look immediate and leave the FX thread mostly free for input. */

@@ -50,7 +50,7 @@ public abstract class LineFlow<C extends Region> extends Region {
 
     private boolean isSettingBar;
 
-    // The objects that receive "this" here do not use it before it is in a window.
+    // "this" escapes only to objects that do not use it until the list is in a window.
     @SuppressWarnings("this-escape")
     protected LineFlow() {
         styledHeight = STYLES.createStyleableNumberProperty(

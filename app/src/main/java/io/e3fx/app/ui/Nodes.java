@@ -63,7 +63,10 @@ public final class Nodes {
         return button;
     }
 
-    /** Makes a button ignore the second click of a double-click, whose first click may have hit what was there before. */
+    /**
+     * Makes a button ignore the second click of a double-click, because the first click may have been aimed at a
+     * control that the button replaced.
+     */
     public static void ignoreDoubleClicks(Button button) {
         button.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
             if (press.getClickCount() > 1) {

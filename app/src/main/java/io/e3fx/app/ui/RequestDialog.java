@@ -83,7 +83,7 @@ public abstract class RequestDialog {
         Nodes.style(action, Styles.DANGER, destroys);
     }
 
-    /** Moves the focus to a control, or to Cancel in place of a destructive action. */
+    /** Focuses the control. If it is the button of a destructive action, focuses Cancel instead. */
     protected final void focus(Node control) {
         (isDestructive && control.equals(action) ? cancel : control).requestFocus();
     }
@@ -97,7 +97,7 @@ public abstract class RequestDialog {
     }
 
     public final void show() {
-        // JavaFX centres a dialog by its preferred width, which for a paragraph is that of one unwrapped line.
+        // JavaFX centres a dialog using its preferred width, and a paragraph's preferred width is its unwrapped length.
         DialogPane pane = dialog.getDialogPane();
         pane.applyCss();
         if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {

@@ -49,7 +49,7 @@ public final class Table<T> extends TableView<T> {
         return column(name, width, text, (_, _) -> {});
     }
 
-    /** Adds a column whose cells {@code decorate} may give a graphic or a style. */
+    /** Adds a column. {@code decorate} can add a graphic or a style to each cell. */
     public Table<T> column(String name, double width, Function<T, String> text, BiConsumer<Labeled, T> decorate) {
         TableColumn<T, String> column = new TableColumn<>(ui.text("column." + name));
         column.setCellValueFactory(row -> redraws.map(_ -> text.apply(row.getValue())));
@@ -123,7 +123,10 @@ public final class Table<T> extends TableView<T> {
         selected.set(same);
     }
 
-    /** Updates texts that depend on more than their row, such as the time. Unlike {@link #refresh}, it reuses the cells. */
+    /**
+     * Updates cell texts that depend on outside state, such as the time. Unlike {@link #refresh}, this reuses the
+     * cells.
+     */
     public void redraw() {
         redraws.set(redraws.get() + 1);
     }

@@ -14,7 +14,10 @@ import java.util.Optional;
  * @param name the bundle key
  */
 public record ConflictText(String name, Key subject) {
-    /** Absent for any other outcome, and for v3. Blocks. */
+    /**
+     * Returns the message for a v2 "key exists" or "key not found" conflict; empty for other outcomes and for v3.
+     * Blocks.
+     */
     public static Optional<ConflictText> of(KeyAccess keys, Guard guard, WriteOutcome outcome) {
         if (!(outcome instanceof WriteOutcome.Conflict(Key key, var current))
                 || keys.revisions().isPresent()) {
@@ -37,7 +40,7 @@ public record ConflictText(String name, Key subject) {
                 missing = missing.parent();
             }
         } catch (EtcdException _) {
-            // The path found so far is missing too.
+            // Fall back to the highest path that is known to be missing.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

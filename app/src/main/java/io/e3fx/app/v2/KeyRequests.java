@@ -40,8 +40,8 @@ public final class KeyRequests {
     }
 
     /**
-     * Writes a key if it has not changed since it was read. An expiring key is given the TTL that remained at that
-     * read, because the swap would otherwise make it permanent.
+     * Returns a request that writes a key only if it is unchanged since it was read. The request includes the TTL that
+     * remained at that time, because a swap without a TTL would make the key permanent.
      */
     public static RawRequest save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();

@@ -6,7 +6,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.v2.DirectoryWrite;
 
-/** Builds the directory writes of forms. */
+/** Builds the v2 directory writes that the app's forms send. */
 public final class V2Writes {
     private V2Writes() {}
 

@@ -25,8 +25,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs every feature that reads many keys, writes or does maintenance against every {@link AwkwardCluster}. A new feature needs
- * one row here. Rows never name a fixture: they derive what to expect from the cluster's committed state.
+ * Tests every bulk-read, write and maintenance feature against every {@link AwkwardCluster}. Add one row to the feature
+ * table for each new feature. A row never refers to a specific cluster: it derives the expected result from the
+ * cluster's committed state.
  */
 class AwkwardClustersTest {
 
@@ -79,12 +80,12 @@ class AwkwardClustersTest {
         try (Cell cell = new Cell(cluster, folder)) {
             feature.check().accept(cell);
         } catch (Throwable failure) {
-            // Surefire identifies a cell only by its index.
+            // Name the feature and the cluster, because Surefire identifies a test case only by its index.
             throw new AssertionError(feature + " on " + cluster, failure);
         }
     }
 
-    /** Finds classes, not lambdas. */
+    /** This check finds only jobs that are classes, not lambdas. */
     @Test
     void featureTableCoversEveryJob() throws Exception {
         List<String> jobs = new ArrayList<>();

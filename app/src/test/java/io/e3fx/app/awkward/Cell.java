@@ -30,7 +30,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One cell of the table: a started session on a fresh fixture, and the checks that apply to every feature. */
+/**
+ * One combination of a feature and a cluster in {@link AwkwardClustersTest}. Provides a started session on a fresh
+ * cluster, and the checks that apply to every feature.
+ */
 final class Cell implements AutoCloseable {
 
     private static final Set<String> MAINTENANCE = Set.of("Compact", "Defragment", "MoveLeader", "Snapshot");
@@ -40,7 +43,8 @@ final class Cell implements AutoCloseable {
     }
 
     /**
-     * The expected keys and leases. Starts as the state before the feature runs, and is edited by the feature's row.
+     * The expected keys and leases. Initially the state before the feature runs; each feature's test then applies its
+     * expected change.
      *
      * @param overwritten keys that may get a new revision with the same value and lease
      */
@@ -61,7 +65,8 @@ final class Cell implements AutoCloseable {
         ConnectionSettings access = new ConnectionSettings(
                 fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
         session = new Session(access.with(ApiVersion.V3).in(kit.environment()), _ -> {}, view::set, _ -> {});
-        // No row uses the metrics that a session prefetches, and rendering them for every cell is slow.
+        // No feature under test uses the metrics that a session prefetches, and rendering them for every test case is
+        // slow.
         cluster()
                 .members()
                 .forEach(_ -> cluster()
@@ -139,8 +144,8 @@ final class Cell implements AutoCloseable {
     }
 
     /**
-     * Asserts that the feature makes exactly this change. Unless it must succeed, it may instead change nothing and
-     * report a failure.
+     * Asserts that the feature makes exactly the given change. If success is not required, the feature may instead
+     * report a failure and change nothing.
      */
     void check(boolean mustSucceed, Step feature, Consumer<Expected> change) {
         fixture.injectLateFaults();

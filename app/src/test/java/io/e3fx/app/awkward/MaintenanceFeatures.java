@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rows that do maintenance. {@link Cell} checks that they change no key, and use no learner, stale member or twin. */
+/**
+ * The maintenance features of {@link AwkwardClustersTest}. {@link Cell} checks that they change no key, and never use a
+ * learner, a stale member, or another cluster with the same IDs.
+ */
 final class MaintenanceFeatures {
 
     private static final ClusterMaintenance.Monitor UNWATCHED = new ClusterMaintenance.Monitor() {
@@ -48,7 +51,9 @@ final class MaintenanceFeatures {
         usable = cell.fixture().usableVoters();
     }
 
-    /** Without a quorum, it saves the newest member's data and reports that it is unconfirmed. */
+    /**
+     * Without a quorum, the app saves the data of the most up-to-date member and reports the snapshot as unconfirmed.
+     */
     void snapshot() {
         Path file = cell.file("snapshot.db");
         check(true, () -> {
@@ -106,7 +111,7 @@ final class MaintenanceFeatures {
         });
     }
 
-    /** Tries every member. */
+    /** Tries to transfer leadership to every member. */
     void moveLeader() {
         for (TestMember next : cluster.members()) {
             boolean isCandidate = usable.contains(next) && !cluster.leader().equals(Optional.of(next));

@@ -35,7 +35,10 @@ import java.util.Queue;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The rows that read. Each must return exactly the current readable keys, or report what it could not read. */
+/**
+ * The read features of {@link AwkwardClustersTest}. Each must return exactly the current readable keys, or report what
+ * it could not read.
+ */
 final class ReadFeatures {
 
     private static final long ALL_REVISIONS = 1000;
@@ -200,7 +203,7 @@ final class ReadFeatures {
         }
     }
 
-    /** Needs no quorum. */
+    /** Comparing members works without a quorum. */
     static void compareMembers(Cell cell) {
         cell.check(
                 true, () -> cell.readable("/app").forEach((name, entry) -> compareMembers(cell, name, entry)), _ -> {});

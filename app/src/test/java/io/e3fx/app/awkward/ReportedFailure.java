@@ -8,7 +8,7 @@ public final class ReportedFailure extends RuntimeException {
         super(report.toString());
     }
 
-    /** Any other type of result is a reported failure. */
+    /** Returns the result if it has the success type, and otherwise throws a {@code ReportedFailure}. */
     public static <T> T require(Class<T> success, Object result) {
         if (!success.isInstance(result)) {
             throw new ReportedFailure(result);

@@ -58,7 +58,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The rows that write. Each has a preview, which returns the step that the user confirms, and the expected change. */
+/**
+ * The write features of {@link AwkwardClustersTest}. Each defines an expected change and a preview. The preview returns
+ * the step that the user confirms.
+ */
 final class WriteFeatures {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
@@ -143,14 +146,14 @@ final class WriteFeatures {
         return task(plan.tally(), access -> new PlanRun(access, plan, LIMITS, cell.clock()));
     }
 
-    /** The readable keys of {@code /app}, with their names in {@code /other}. */
+    /** The readable keys under {@code /app}, renamed to their destination under {@code /other}. */
     private Map<String, Entry> copies() {
         Map<String, Entry> copies = new TreeMap<>();
         cell.readable("/app").forEach((name, entry) -> copies.put(name.replaceFirst("/app", "/other"), entry));
         return copies;
     }
 
-    /** Also deletes the keys that the file lacks. */
+    /** The import also deletes the keys that are not in the file. */
     void importFile() throws IOException {
         List<String> names = List.of("dir/imported", "edited", "private/key");
         Path file = Files.writeString(

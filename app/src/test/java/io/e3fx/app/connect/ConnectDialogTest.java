@@ -104,7 +104,7 @@ class ConnectDialogTest {
     @Test
     void showsSshStepForTunnelledConnection(FxRobot robot) throws Exception {
         robot.interact(() -> dialog.showAndCheck(Connection.of(SshConnectionTest.form("bastion"))));
-        // ssh is a real process.
+        // Wait in real time, because ssh is a real process.
         WaitForAsyncUtils.waitFor(
                 8,
                 TimeUnit.SECONDS,

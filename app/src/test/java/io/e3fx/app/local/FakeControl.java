@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** A local cluster without processes. */
 public final class FakeControl implements ClusterControl {
 
-    /** Nothing listens there. */
+    /** No server listens at this endpoint. */
     public static final List<Endpoint> ENDPOINTS = List.of(Endpoint.parse("http://127.0.0.1:1"));
 
     /** If present, starting fails with this message. */

@@ -61,7 +61,7 @@ class LocalCardTest {
     }
 
     @Test
-    void cancelButtonDoesNotTakeStartButtonPositionOrFocus(FxRobot robot) {
+    void cancelNeverInheritsPositionOrFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
             Node start = card.lookup("#start-local");
             Bounds before = start.localToScene(start.getLayoutBounds());

@@ -23,7 +23,7 @@ class NewClusterTest {
     }
 
     @Test
-    void toleratesFailureOfMinority() {
+    void faultToleranceIsLargestMinorityOfMembers() {
         assertThat(NewCluster.SIZES.stream().map(NewCluster::faultTolerance)).containsExactly(0, 1, 2, 3);
     }
 }

@@ -13,7 +13,7 @@ class MarkedKeysTest {
     private final List<List<String>> remembered = new ArrayList<>();
 
     @Test
-    void savesMarkUntilRemoved() {
+    void savesMarksAfterEachToggle() {
         marked.open(
                 List.of(Key.of("/old")),
                 keys -> remembered.add(keys.stream().map(Key::toString).toList()));

@@ -69,7 +69,10 @@ class ToolPanesTest {
         }
     }
 
-    /** A workspace that replaces another one, as after enabling authentication, gets a command before its first layout. */
+    /**
+     * A replacement workspace (after authentication is enabled, for example) receives a command before its first
+     * layout.
+     */
     @Test
     void openingPaneBeforeFirstLayoutKeepsOtherDividers(FxRobot robot) {
         Region details = new StackPane();

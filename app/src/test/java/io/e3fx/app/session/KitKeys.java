@@ -107,7 +107,7 @@ public final class KitKeys extends RecordedKeys {
         return writeAsOther(Write.put(Key.of(key), Bytes.of(value), Ttl.of(ttl)));
     }
 
-    /** Puts the keys numbered from 0. */
+    /** Writes {@code count} keys, numbered from 0. */
     public void putMany(int count, IntFunction<String> key, String value) {
         IntStream.range(0, count).mapToObj(key).forEach(name -> putAll(Map.of(name, value)));
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The guard without a watch, so that only its samples can find the values. */
+/** Tests the guard without a watch, so that it can detect Kubernetes values only by sampling. */
 class KubernetesGuardSamplingTest {
 
     private static final Bytes OBJECT = Bytes.of("k8s\0\n\f\n\2v1\22\6Secret");
@@ -61,7 +61,7 @@ class KubernetesGuardSamplingTest {
     }
 
     @Test
-    void firstWriteDetectsKubernetesObjectsBeyondLargeDirectories() {
+    void firstWriteDetectsKubernetesObjectsDespiteLargeDirectories() {
         put(IntStream.range(0, 1000).mapToObj(i -> "/a/" + i % 25 + "/" + i), Bytes.of("plain"));
         put(Stream.of("/tenant/secrets/s"), OBJECT);
 
@@ -121,7 +121,10 @@ class KubernetesGuardSamplingTest {
         assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Rejected.class);
     }
 
-    /** A default method of the interface would silently replace the cluster's implementation. */
+    /**
+     * If a method were not forwarded, the interface's default method would silently replace the cluster's
+     * implementation.
+     */
     @Test
     void guardedKeysForwardEveryMethodThatTheClusterImplements() {
         assertThat(Stream.of(GuardedKeys.class.getDeclaredMethods()).map(Method::getName))

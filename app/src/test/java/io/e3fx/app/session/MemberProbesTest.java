@@ -19,7 +19,7 @@ class MemberProbesTest {
     private Instant now = Instant.EPOCH;
     private int probeCount;
 
-    /** Its members report no status and have no TLS, so a probe sends nothing. */
+    /** The members in these tests report no status and do not use TLS, so a probe sends no request. */
     private final MemberProbes probes = new MemberProbes(
             ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")),
             RequestListener.NONE,

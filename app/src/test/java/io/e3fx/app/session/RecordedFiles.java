@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The recorded settings and drafts of formats 1 and 2. */
 public final class RecordedFiles {
 
-    /** The keys in them: one for each spelling that format 1 has. */
+    /** The keys in the recorded files: one for each way in which format 1 encodes a key. */
     public static final List<Key> KEYS = List.of(
             Key.of("/config/db"),
             Key.of("foo"),
@@ -22,7 +22,7 @@ public final class RecordedFiles {
             Key.parse("\"/\\xff\\x00\"", '/'),
             Key.of("/\u2060\ud83d\udc80"));
 
-    /** The keys in the settings, where format 1 could not store the last two. */
+    /** The keys in the recorded settings. Format 1 settings could not store the last two of {@link #KEYS}. */
     public static final List<Key> KEYS_IN_SETTINGS = KEYS.subList(0, 6);
 
     private RecordedFiles() {}

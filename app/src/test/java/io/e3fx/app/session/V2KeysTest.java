@@ -66,7 +66,7 @@ class V2KeysTest {
     }
 
     @Test
-    void resolvesAStalledV2WriteWhileTheRestOfTheMutationContinues() {
+    void determinesOutcomeOfStalledWriteWhileOtherWritesContinue() {
         try (TestKit kit = new TestKit()) {
             KitKeys keys = new KitKeys(kit, ApiVersion.V2);
             Mutation mutation = new Mutation(IntStream.range(0, 1_100)

@@ -53,7 +53,7 @@ class PaletteEntryTest {
                 .toList();
     }
 
-    /** Builds a menu that also has items without text, like separators. */
+    /** Builds a menu that also contains items without text, such as separators. */
     private static Menu menu(String name, String... titles) {
         Menu menu = new Menu(name);
         for (String title : titles) {

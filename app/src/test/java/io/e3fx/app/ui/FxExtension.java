@@ -34,13 +34,16 @@ import org.testfx.util.WaitForAsyncUtils;
  * lazily, and TestFX queries them on the test thread, which occasionally corrupts the layout (TestFX issue 813).
  */
 public final class FxExtension extends ApplicationExtension {
-    /** Not shorter than the longest deadline of a test: a busy machine can take many seconds for the first frame. */
+    /**
+     * At least as long as the longest test deadline, because a busy machine can take many seconds to render the first
+     * frame.
+     */
     private static final long HUNG_MILLIS = 60_000;
 
     /** A task may queue another, and one layout pass may request another. */
     private static final int FLUSH_ROUNDS = 3;
 
-    /** Further than the pointer may move within a double click. */
+    /** Exceeds the distance that the pointer may move during a double click. */
     private static final int CLICK_DISTANCE = 12;
 
     /** Headless input is delivered synchronously, so TestFX's pauses after each event are needed only on a display. */
@@ -64,12 +67,12 @@ public final class FxExtension extends ApplicationExtension {
         }
     }
 
-    /** A mailbox whose deliveries are part of the clock's {@code settle()}. */
+    /** Creates a mailbox that delivers its actions during the clock's {@code settle()}. */
     public static FxMailbox mailbox(VirtualScheduler clock) {
         return new FxMailbox(clock, clock.include(Platform::runLater, FxExtension::flush)::execute);
     }
 
-    /** Makes this robot settle the clock's threads after each input. */
+    /** Makes this robot wait after each input until the clock's threads are idle. */
     public void settleWith(VirtualScheduler clock) {
         settle = clock::settle;
     }

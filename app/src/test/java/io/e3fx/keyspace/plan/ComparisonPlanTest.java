@@ -127,7 +127,7 @@ class ComparisonPlanTest {
 
     @ParameterizedTest
     @EnumSource
-    void keepsConcurrentChange(ApiVersion api) throws Exception {
+    void doesNotOverwriteConcurrentChange(ApiVersion api) throws Exception {
         here.use(api);
         here.put("/app/a", "1");
         Differences differences = ofFile("x.env", "a=2\n", "/app", Scope.SOURCE_ONLY);
@@ -153,7 +153,7 @@ class ComparisonPlanTest {
     }
 
     @Test
-    void countsPreviewDirectoriesTowardsTheLimit() {
+    void directoriesInPreviewCountTowardsSizeLimit() {
         here.put("/a/b/c/d/e", "1");
         Planner planner = new Planner(here, new OperationLimits(new Subtree.Bounds(4, 100), 1, 1, 1), kit.clock());
         Transfer.Route route = new Transfer.Route(Key.of("/a"), Key.of("/copy"));
@@ -187,7 +187,7 @@ class ComparisonPlanTest {
 
     @ParameterizedTest
     @EnumSource
-    void doesNotOfferToDeleteKeysThatAFileOmits(ApiVersion api) throws Exception {
+    void doesNotOfferToDeleteKeysThatWereSkippedOrTruncatedInFile(ApiVersion api) throws Exception {
         here.use(api);
         here.put("/app/list", "[1]");
         here.put("/app/mine", "x");

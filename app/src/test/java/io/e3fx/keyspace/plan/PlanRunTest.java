@@ -131,7 +131,7 @@ class PlanRunTest {
     }
 
     @Test
-    void ancestorKeyBlocksTarget() throws Exception {
+    void targetIsBlockedIfItsAncestorIsAKey() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
@@ -166,7 +166,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void namesTheKeysThatAMoveOverwrites(ApiVersion api) throws Exception {
+    void listsKeysThatMoveOverwrites(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
@@ -180,7 +180,7 @@ class PlanRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void neverOverwritesChangesAfterPlanning(ApiVersion api) throws Exception {
+    void neverOverwritesChangesMadeAfterPlanning(ApiVersion api) throws Exception {
         keys.use(api);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
@@ -265,7 +265,7 @@ class PlanRunTest {
     }
 
     @Test
-    void listsValuesWithLostBytes() throws Exception {
+    void listsValuesThatLostNonUtf8Bytes() throws Exception {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");

@@ -37,7 +37,7 @@ class TtlRunTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V2);
 
     @Test
-    void guardsKeysButNotDirectories() {
+    void usesCompareAndSwapForKeysButNotDirectories() {
         long index = keys.put("/a", "1").node().modRevision();
         keys.mkdir("/d");
         TaskReport report = run(new Change.To(HOUR), Notice.NOTIFY, "/a", "/d");
@@ -49,7 +49,7 @@ class TtlRunTest {
     }
 
     @Test
-    void quietChangeSendsNoValue() {
+    void silentTtlRefreshDoesNotResendValue() {
         long index = keys.put("/a", "1").node().modRevision();
         run(new Change.To(HOUR), Notice.QUIET, "/a");
         assertThat(keys.takeWrites())
@@ -80,7 +80,7 @@ class TtlRunTest {
     }
 
     @Test
-    void doesNotResendValueWithLostBytes() {
+    void doesNotResendValueThatLostNonUtf8Bytes() {
         keys.put("/a", "\ufffd");
         assertThat(run(new Change.To(HOUR), Notice.NOTIFY, "/a").failures())
                 .containsExactly(new TaskFailure.LostBytes(Key.of("/a")));
@@ -102,7 +102,7 @@ class TtlRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void keepsConcurrentChange(ApiVersion api) {
+    void doesNotOverwriteConcurrentChange(ApiVersion api) {
         keys.use(api);
         keys.put("/a", "1");
         keys.traffic().beforeEach(SentRequest::isWrite, _ -> keys.put("/a", "theirs"));

@@ -84,7 +84,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void recordsUnknownRawWriteButNotReadsOrErrors() throws Exception {
+    void recordsRawWriteWithUnknownOutcomeButNotReadsOrErrors() throws Exception {
         cluster.use(ApiVersion.V2);
         send(RawRequest.ofKey("GET", "/k"), 200, "{}");
         RawRequest delete = RawRequest.ofKey("DELETE", "/k");
@@ -230,7 +230,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void restoresListedContentsOfDirectory() {
+    void undoRestoresDeletedDirectoryExceptHiddenKeys() {
         cluster.use(ApiVersion.V2);
         cluster.put("/d/a/x", "1");
         cluster.put("/d/b", "2");
@@ -245,7 +245,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void capturesEachDirectoryOfAMutation() {
+    void undoRestoresEveryDirectoryDeletedByOneMutation() {
         cluster.use(ApiVersion.V2);
         cluster.put("/a/k", "1");
         cluster.put("/b/k", "2");
@@ -272,7 +272,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void cannotUndoDeleteBeyondCaptureLimit() {
+    void cannotUndoDeleteThatIsTooLargeToRecord() {
         cluster.use(ApiVersion.V2);
         for (int i = 0; i < 4; i++) {
             cluster.put("/d/" + i, "");
@@ -413,7 +413,7 @@ class JournaledKeysTest {
     }
 
     @Test
-    void listsValuesWithLostBytesBeforeUndo() {
+    void listsValuesThatLostNonUtf8BytesBeforeUndo() {
         cluster.use(ApiVersion.V2);
         long read = cluster.put("/k", "a\uFFFDb").node().modRevision();
         keys.save(Key.of("/k"), Bytes.of("2"), Ttl.NONE, read);

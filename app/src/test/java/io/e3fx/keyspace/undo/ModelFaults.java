@@ -39,7 +39,9 @@ final class ModelFaults {
         proxy.editResponses(bytes -> REMAINING_TTL.matcher(bytes).replaceAll("\u0018\u0000"));
     }
 
-    /** Injects the fault into a request that contains the marker, after skipping some of them. */
+    /**
+     * Injects the fault into a request that contains {@code text}, after letting {@code skipped} such requests pass.
+     */
     synchronized void arm(Kind fault, String text, int skipped, Runnable action) {
         kind = fault;
         marker = text;

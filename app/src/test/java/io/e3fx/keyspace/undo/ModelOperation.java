@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * An operation of the model test after its preview.
+ * A previewed operation of the model test, ready to run.
  *
  * @param requested the groups of edits that the user has confirmed
  * @param countsGroups false if a step of the report may be a whole directory

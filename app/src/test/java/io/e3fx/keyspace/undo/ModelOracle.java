@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Judges each revision that the app created. Every value is written once, so a key that holds the expected value has not been
- * written by anybody else.
+ * Verifies each revision that the app created. All written values are unique, so a key that holds the expected value
+ * has not been overwritten by another client.
  */
 final class ModelOracle {
 
@@ -61,7 +61,10 @@ final class ModelOracle {
         this.directory = directory;
     }
 
-    /** Asserts that the app's revisions after this one consist of whole groups, each at most once, and of nothing else. */
+    /**
+     * Asserts that the app's revisions after {@code sinceRevision} contain only complete requested groups, each applied
+     * at most once.
+     */
     Verdict judge(List<List<Edit>> requested, long sinceRevision, Set<Long> foreignRevisions) {
         List<List<Edit>> left = new ArrayList<>(requested);
         List<List<Edit>> applied = new ArrayList<>();

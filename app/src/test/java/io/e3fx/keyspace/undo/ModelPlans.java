@@ -29,11 +29,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Previews compare, import and restore with all rows selected. The expected edits come from two flat maps without
- * directories.
+ * Previews the compare, import and restore operations with all rows selected. The expected edits are computed from two
+ * flat key maps, without directories.
  *
  * @param user the user who writes
- * @param shown all keys of the seed, regardless of permissions
+ * @param shown all keys of this test run, regardless of permissions
  */
 record ModelPlans(User user, Map<String, Entry> shown) {
     private static final OperationLimits LIMITS = OperationLimits.defaults();

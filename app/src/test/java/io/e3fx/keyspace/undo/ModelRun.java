@@ -54,20 +54,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** One seed of the model test: random operations and undos in a directory of its own. */
+/** One run of the model test for a single seed: random operations and undos in a dedicated directory. */
 final class ModelRun {
 
     private static final int OPERATIONS = 24;
     static final long LEASE_SECONDS = 120;
     private static final List<String> DIRECTORIES = List.of("/a", "/b", "/c");
 
-    /** Some are prefixes of others. */
+    /** Some of these names are deliberately prefixes of others. */
     private static final List<String> NAMES = List.of("", "/1", "/2", "/2/x", "/3", "/sub", "/sub/1", "/sub/2");
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
     private static final Scheduler CLOCK = Scheduler.SYSTEM;
 
-    /** The groups that a journal entry may have, and the revision of its preview. */
+    /** The edit groups that a journal entry may contain, and the revision at which the operation was previewed. */
     private record Recorded(List<List<Edit>> groups, long revision) {}
 
     private final Random random;
@@ -87,7 +87,7 @@ final class ModelRun {
     private final List<String> log = new ArrayList<>();
     private int valueCount;
 
-    /** A snapshot file, and the keys of the seed in it. */
+    /** A snapshot file, and the keys of this run that it contains. */
     private record Backup(SnapshotSession session, Map<String, Entry> keys) {}
 
     /** The user of the second session gets permissions in this seed's directory. */
@@ -306,14 +306,14 @@ final class ModelRun {
                 .map(Edit::key)
                 .toList();
         ModelFaults.Kind fault = pick(List.of(ModelFaults.Kind.values()));
-        // etcd cannot guard a create against a key that was created and deleted again, so a delayed create would be
-        // applied after the delete.
+        // A create's guard cannot detect that the key was created and deleted in the meantime, so a delayed create
+        // would be applied after the delete.
         boolean mayDelete = fault != ModelFaults.Kind.DELAY_REQUEST && fault != ModelFaults.Kind.DELAY_PAST_END;
         if (!operation.name().startsWith("TTL") && random.nextInt(3) == 0) {
             foreignWrite(involved, true).run();
         }
         Runnable concurrently = random.nextBoolean() ? foreignWrite(involved, mayDelete) : () -> {};
-        // A TTL task reads its key first, and a write before that would be a different operation.
+        // Skip a TTL task's initial reads: a concurrent write before them would change what the task is expected to do.
         int skipped = operation.name().startsWith("TTL") ? 2 : Math.max(0, random.nextInt(6) - 3);
         faults.arm(fault, root, skipped, () -> {
             foreignRevisions.add(cluster.put("/barrier", "", 0));
@@ -374,7 +374,7 @@ final class ModelRun {
                 .toList());
     }
 
-    /** A key without keys below it may also move to its parent's name or below its own. */
+    /** Picks a destination. A key without descendants may also move to its parent's name, or to a name below itself. */
     private String otherKey(String key, Map<String, Entry> shown) {
         String other = randomKey();
         boolean isNested = other.startsWith(key + "/") || key.startsWith(other + "/");
@@ -418,7 +418,7 @@ final class ModelRun {
                 access -> new PlanRun(access, PlanRows.deleting(List.of(node), revision), LIMITS, CLOCK));
     }
 
-    /** A save of the editor, or a new key with a TTL. */
+    /** Returns an operation that either saves a key as the editor does, or creates a key with a TTL. */
     private ModelOperation save(String key, Map<String, Entry> shown) throws Exception {
         String free = randomKey();
         String value = "app" + valueCount++;

@@ -37,15 +37,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs random operations and undos through a proxy that drops and delays requests and responses, beside a second writer and
- * leases that are kept alive. No value is lost, no lease changes unasked, no write of the other client is overwritten, and each
- * report matches the cluster. Compare, import and restore also run as a restricted user.
+ * Runs random operations and undos through a proxy that drops and delays requests and responses, while a second client
+ * writes and leases are kept alive. Checks that no value is lost, no lease changes unless requested, none of the second
+ * client's writes is overwritten, and each report matches the cluster. Compare, import and restore also run as a
+ * restricted user.
  *
- * <p>{@code -De3fx.model.seed} sets the first seed and {@code -De3fx.model.seeds} their number.
+ * <p>{@code -De3fx.model.seed} sets the first seed, and {@code -De3fx.model.seeds} the number of seeds.
  */
 abstract class MutationModelIT {
 
-    /** Transactions are small enough to split most directory moves. */
+    /** The transaction limit is low, so that most directory moves need several transactions. */
     static final String[] FLAGS = {"--max-txn-ops=6", "--bcrypt-cost=4"};
 
     abstract OneMember startMember(Path folder) throws IOException;

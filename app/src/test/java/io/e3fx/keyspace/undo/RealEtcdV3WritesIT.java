@@ -132,7 +132,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     }
 
     @Test
-    void usesOneRevisionWithinRaisedLimits(@TempDir Path folder) throws Exception {
+    void usesSingleTransactionIfServerLimitsAreRaised(@TempDir Path folder) throws Exception {
         try (OneMember raised = OneMember.ofEtcdWithoutV2(folder, "--max-txn-ops=1000");
                 Session there = session(ConnectionSettings.of(
                         Endpoint.parseList(raised.awaitServing().url())))) {

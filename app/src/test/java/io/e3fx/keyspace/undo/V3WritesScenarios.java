@@ -223,7 +223,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void countsAllKeysOfUndeletedDirectory() throws Exception {
+    void failedDirectoryDeleteCountsAllItsKeysAsFailed() throws Exception {
         List.of("/d/1", "/d/2", "/d/3").forEach(key -> put(key, "v"));
         OptionalLong previewed = OptionalLong.of(revision());
         put("/d/3", "theirs");
@@ -335,7 +335,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void skipsTheSecondOfTwoKeysWithOneDestination() throws Exception {
+    void skipsSecondKeyIfTwoKeysHaveSameDestination() throws Exception {
         put("/k", "with a slash");
         put("k", "without");
 
@@ -426,7 +426,7 @@ abstract class V3WritesScenarios {
         assertAllDone(take(Direction.UNDO), 50_000);
 
         assertThat(keys.read(Key.of("/big")).node()).isEmpty();
-        // After a pause a write is preceded by a read that identifies the cluster.
+        // Allow for extra requests: after a pause, the client checks the cluster's identity before it writes.
         assertThat(requestCount).hasValueLessThan(4 * transactions + 20);
     }
 
@@ -458,7 +458,7 @@ abstract class V3WritesScenarios {
         return Plan.restoring(nodes, clock.instant());
     }
 
-    /** Sends JSON with single quotes as the Requests pane does, and returns the response. */
+    /** Sends a raw request as the Requests pane does, and returns the response. The JSON may use single quotes. */
     private String send(String method, String json) throws EtcdException, InterruptedException {
         RawRequest request = RawRequest.parse("POST", "/v3/kv/" + method, Optional.of(json.replace('\'', '"')));
         return keys.run(request, () -> session.run(request), RawRequests.Response::reply)

@@ -51,7 +51,7 @@ record AccountForm(String name, String password, String confirmation, Set<String
         };
     }
 
-    /** A colon would end the name in the credentials, and a slash would end it in a v2 API path. */
+    /** Validates the name. Colons and slashes are delimiters in credentials and in v2 API paths, respectively. */
     private Optional<Violation> validateName() {
         return name.matches("[^:/]+") ? Optional.empty() : Optional.of(Violation.NAME);
     }

@@ -11,12 +11,12 @@ import io.e3fx.client.auth.User;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes permissions. etcd lists none for the root role, which has all. */
+/** Describes permissions as text. The root role has every permission, although etcd lists none for it. */
 final class PermissionTexts {
 
     private PermissionTexts() {}
 
-    /** The access and the keys in one line. */
+    /** Describes the permission's access type and keys in one line. */
     static String describe(Permission permission, Texts texts) {
         return texts.get("accounts.may." + permission.access()) + ": " + describe(permission.keys(), texts);
     }
@@ -35,7 +35,7 @@ final class PermissionTexts {
                 : line.permission().map(one -> describe(one.keys(), texts)).orElse("");
     }
 
-    /** One line for each permission that the user has through a role. */
+    /** Returns one line for each permission that the user's roles grant. */
     static List<String> of(User user, Accounts accounts, Texts texts) {
         return user.roles().stream()
                 .flatMap(role ->

@@ -8,7 +8,7 @@ import java.util.List;
 /** A problem of a cluster, or a check that could not be made. Members are given by name. */
 sealed interface Finding {
 
-    /** In descending order. */
+    /** Declared from most to least severe. */
     enum Severity {
         /** Requests fail, or soon will. Shown on every page. */
         CRITICAL,
@@ -23,7 +23,7 @@ sealed interface Finding {
         return Severity.WARNING;
     }
 
-    /** No member that responds has a leader. */
+    /** None of the responding members reports a leader. */
     record NoQuorum(int responding, int voters) implements Finding {
         @Override
         public Severity severity() {
@@ -47,7 +47,7 @@ sealed interface Finding {
     record Down(List<String> members) implements Finding {}
 
     /**
-     * These members cannot be reached from this computer, all for one reason.
+     * These members cannot be reached from this computer, all for the same reason.
      *
      * @param advertised their client URLs
      * @param areRunning whether their peers report all of them as connected
@@ -60,10 +60,13 @@ sealed interface Finding {
         }
     }
 
-    /** These members have stopped responding at their known addresses. Their peers keep a connection even to a frozen process. */
+    /**
+     * These members have stopped responding at their known addresses. Their peers may still report them as connected,
+     * because a connection to a frozen process stays open.
+     */
     record Unresponsive(List<String> members) implements Finding {}
 
-    /** These members are reached only at the entered addresses, and not at the URLs that they advertise. */
+    /** These members are reachable only at the addresses that the user entered, not at their advertised URLs. */
     record AdvertisedUrlsUnreachable(List<String> members, List<String> entered, List<String> advertised)
             implements Finding {
         @Override
@@ -84,7 +87,7 @@ sealed interface Finding {
     /** There were {@code count} elections within {@link HealthHistory#ELECTION_WINDOW}. */
     record FrequentElections(int count) implements Finding {}
 
-    /** The certificates of these members expire soon, the first one at this time. */
+    /** The certificates of these members expire soon; {@code notAfter} is the earliest expiry. */
     record ServerCertificate(List<String> members, Instant notAfter, Severity severity) implements Finding {}
 
     /** The certificate of this connection expires soon. */
@@ -100,16 +103,16 @@ sealed interface Finding {
 
     /** The checks whose result can be unknown. */
     enum Check {
-        /** Everything, because no member responds. */
+        /** Nothing could be checked, because no member responds. */
         MEMBERS,
-        /** The leader, during an election. */
+        /** The leader is unknown during an election. */
         LEADER,
         /** Alarms and database sizes. */
         STATUS,
         QUOTA,
         LAG,
         CERTIFICATE,
-        /** Quotas and certificates, until the first probe has finished. */
+        /** Quotas and certificates are unknown until the first probe has finished. */
         PENDING
     }
 }

@@ -59,7 +59,7 @@ record FindingText(String cause, Finding.Severity severity, String title, String
         };
     }
 
-    /** Whether this is only a skipped check on a cluster that is known to have a leader. */
+    /** Whether this finding only reports a skipped check, and the cluster is known to have a leader. */
     boolean isMinorGap() {
         return severity == Finding.Severity.UNCHECKED
                 && !List.of("unchecked." + Finding.Check.MEMBERS, "unchecked." + Finding.Check.LEADER)

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
-/** One banner per finding. A banner keeps its buttons, and so the focus, while its text changes. */
+/** Shows one banner per finding. When a banner's text changes, its buttons are reused so that they keep the focus. */
 final class FindingsView extends VBox {
 
     private record Row(Banner banner, List<Node> buttons) {}

@@ -23,7 +23,10 @@ record HealthHistory(
     static final HealthHistory EMPTY = new HealthHistory(Optional.empty(), 0, List.of(), List.of());
     static final Duration ELECTION_WINDOW = Duration.ofMinutes(10);
 
-    /** Lag is judged by time, because on a busy cluster members that are polled a moment apart differ by many entries. */
+    /**
+     * Lag is measured in time rather than in entries, because on a busy cluster, members polled a moment apart differ
+     * by many entries.
+     */
     private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
     record Progress(Instant at, long raftIndex) {}
@@ -54,7 +57,7 @@ record HealthHistory(
                 List.copyOf(indexes));
     }
 
-    /** The Raft index that a member must have reached not to count as lagging; empty until there are enough polls. */
+    /** Returns the Raft index below which a member counts as lagging; empty until there are enough polls. */
     OptionalLong dueRaftIndex(Instant now) {
         return progress.stream()
                 .limit(1)

@@ -39,7 +39,10 @@ public final class HealthViewModel {
         return findings.getReadOnlyProperty();
     }
 
-    /** The critical findings, except a lost quorum while the banner of the stale connection reports it. */
+    /**
+     * The critical findings to show as banners. A lost quorum is omitted while the stale-connection banner already
+     * reports it.
+     */
     ReadOnlyObjectProperty<List<FindingText>> bannersProperty() {
         return banners.getReadOnlyProperty();
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Compares one key across members. */
 final class KeyComparison {
 
-    /** How a member's copy relates to the newest one that was read. */
+    /** How a member's copy of the key compares with the newest copy read from any member. */
     enum Verdict {
         NEWEST,
         /** The member has not applied the latest change of the key. */

@@ -35,7 +35,7 @@ final class MemberComparisonView extends BorderPane {
         typed.setId("replicas-key");
         typed.setPromptText(context.texts().get("replicas.key"));
         typed.setAccessibleText(typed.getPromptText());
-        // Parsing would drop the separator at the end of a selected key.
+        // Reuse the selected key where possible, because parsing its text would drop a trailing separator.
         Runnable read = () -> model.compare(model.keyProperty()
                 .get()
                 .filter(key -> key.text().equals(typed.getText()))

@@ -36,7 +36,7 @@ record Observations(
         boolean isQuorumDenied,
         Instant now) {
 
-    /** An ordinary election is shorter. */
+    /** A normal election finishes within this time. */
     private static final Duration MAX_ELECTION = Duration.ofSeconds(4);
 
     private static final int FREQUENT_ELECTIONS = 3;
@@ -45,7 +45,7 @@ record Observations(
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
     private static final Duration EXPIRY_CRITICAL = Duration.ofDays(7);
 
-    /** The most severe first. Empty only if every check was made and passed. */
+    /** Returns the findings, most severe first. The list is empty only if every check ran and passed. */
     List<Finding> findings() {
         return Stream.of(quorum(), alarms(), quota(), members(), lag(), elections(), certificates(), unchecked())
                 .flatMap(Function.identity())
@@ -53,7 +53,7 @@ record Observations(
                 .toList();
     }
 
-    /** Members that this computer cannot reach prove nothing: they may still have a quorum among themselves. */
+    /** Unreachable members do not prove that quorum is lost: they may still reach each other. */
     private Stream<Finding> quorum() {
         Optional<Instant> since = history.leaderlessSince();
         if (isQuorumDenied
@@ -71,7 +71,7 @@ record Observations(
                 .flatMap(kind -> about(alarmed(kind), members -> new Finding.AlarmActive(kind, members)));
     }
 
-    /** A member that is cut off may report an alarm that was disarmed since. */
+    /** A partitioned member may still report an alarm that has since been disarmed. */
     private List<String> alarmed(Alarm.Kind kind) {
         boolean hasLeader =
                 !names(member -> member.observedState().isConnected()).isEmpty();
@@ -204,7 +204,10 @@ record Observations(
         return Stream.concat(server, client);
     }
 
-    /** The thresholds shrink with the lifetime, so that certificates that are renewed daily are not always reported. */
+    /**
+     * Short-lived certificates get shorter warning thresholds. Otherwise a certificate that is renewed daily would
+     * always be reported as expiring.
+     */
     private Optional<Severity> urgency(Validity validity) {
         Duration lifetime = Duration.between(validity.notBefore(), validity.notAfter());
         Duration left = Duration.between(now, validity.notAfter());

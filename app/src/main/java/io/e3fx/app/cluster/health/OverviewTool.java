@@ -65,7 +65,7 @@ public final class OverviewTool implements Tool {
                                 ? reclaim(commands)
                                 : button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID))));
         subscriptions.add(health.bannersProperty().subscribe(banners::show));
-        // The overview lists the same findings.
+        // Hide the banners on the overview, which already lists the same findings.
         panes.addBanner(Nodes.shownWhen(banners, overview.sceneProperty().isNull()));
     }
 

@@ -12,8 +12,8 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The health findings and the topology. The findings have a fixed size, so a new one cannot move a Kill button under
- * the pointer.
+ * Shows the health findings and the topology. The findings area has a fixed size, so that a new finding cannot shift a
+ * Kill button under the pointer.
  */
 final class OverviewView extends BorderPane {
 

@@ -20,7 +20,7 @@ final class LeaseTable extends TableView<Lease> {
 
     private static final int MAX_PREVIEWED_KEYS = 5;
 
-    /** Fits the longest header. Columns that are narrower to begin with do not shrink. */
+    /** Wide enough for the longest header. A column whose initial width is smaller does not shrink at all. */
     private static final double MIN_COLUMN_WIDTH = 135;
 
     private final LeasesViewModel model;

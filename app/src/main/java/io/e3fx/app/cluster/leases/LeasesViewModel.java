@@ -27,7 +27,7 @@ public final class LeasesViewModel implements AutoCloseable {
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** Each lease needs its own request, so polling is limited to a tenth of the elapsed time. */
+    /** Each lease needs its own request, so polls are spaced out to take at most a tenth of the time. */
     private static final int IDLE_FACTOR = 10;
 
     private final ClusterLeases leases;

@@ -13,7 +13,7 @@ import javafx.stage.Window;
 /** Confirms revoking a lease, and lists the keys that will be deleted with it. */
 final class RevokeDialog extends RequestDialog {
 
-    /** A longer list would not be read. */
+    /** Users would not read a longer list. */
     private static final int MAX_LISTED_KEYS = 100;
 
     private final Runnable revoke;

@@ -129,7 +129,7 @@ final class MaintenanceDialog extends RequestDialog {
                 return;
             }
         } catch (NumberFormatException _) {
-            // Reported below.
+            // The invalid input is reported below.
         }
         showError(context.texts().get("maintenance.COMPACT.wrong", Long.toString(newest)));
     }
@@ -142,7 +142,7 @@ final class MaintenanceDialog extends RequestDialog {
                 return;
             }
         } catch (InvalidPathException _) {
-            // Reported below.
+            // The invalid input is reported below.
         }
         showError(text(".wrong"));
     }

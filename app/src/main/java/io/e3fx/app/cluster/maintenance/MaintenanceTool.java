@@ -73,7 +73,7 @@ public final class MaintenanceTool implements Tool {
                 model.refresh(() -> confirmIfPossible(model, Action.RECLAIM));
             }
         });
-        // The palette finds RECLAIM in the menu.
+        // RECLAIM is omitted here, because the command palette already lists it as a menu command.
         commands.offer(() -> Stream.of(Action.values())
                 .filter(action -> action != Action.RECLAIM)
                 .filter(action ->

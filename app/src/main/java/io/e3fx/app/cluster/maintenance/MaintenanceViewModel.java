@@ -199,7 +199,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The member's role, or why it has none. */
+    /** Describes the member's role, or explains why the role is unavailable. */
     String role(ObservedMember member) {
         return texts.get(
                 switch (member.observedState()) {
@@ -316,7 +316,7 @@ public final class MaintenanceViewModel implements AutoCloseable {
     }
 
     private String describe(Action action, Outcome result, Supplier<String> done, List<ObservedMember> notReady) {
-        // Without quorum, a snapshot comes from a member that is not ready.
+        // Without a quorum, the snapshot's source is itself not ready, and must not be listed as skipped.
         String skipped = skipped(notReady.stream()
                 .filter(member -> !(result instanceof Outcome.Saved saved
                         && saved.member().equals(member.name())))

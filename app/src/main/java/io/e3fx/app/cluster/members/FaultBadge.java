@@ -14,7 +14,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** The injected faults of one member, each with a countdown, and the button that heals them. Hidden without any. */
+/**
+ * Shows the faults injected into one member, each with a countdown, and a Heal button. Hidden if there are no faults.
+ */
 final class FaultBadge extends HBox {
 
     private final Texts texts;

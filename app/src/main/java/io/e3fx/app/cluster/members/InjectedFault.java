@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * A network fault that was injected into a local member.
  *
- * @param member the name of that member
- * @param peerIds the IDs of the members whose links to it are affected; empty: all
+ * @param member the member's name
+ * @param peerIds the IDs of the peers whose links to the member are affected; empty means all peers
  * @param isOneWay whether only the calls in one direction are affected
  * @param delay the added latency; zero for a partition
- * @param endsAt when it heals automatically
+ * @param endsAt when the fault heals automatically
  */
 public record InjectedFault(
         String member, Kind kind, List<String> peerIds, boolean isOneWay, Duration delay, Instant endsAt) {
@@ -28,12 +28,12 @@ public record InjectedFault(
         peerIds = List.copyOf(peerIds);
     }
 
-    /** Whether it cuts the member off from all others. */
+    /** Whether this fault cuts the member off from all its peers. */
     public boolean isolates() {
         return kind == Kind.PARTITION && peerIds.isEmpty() && !isOneWay;
     }
 
-    /** Whether it affects the link to the member with this ID. */
+    /** Whether this fault affects the link to the given peer. */
     public boolean affects(String peerId) {
         return peerIds.isEmpty() || peerIds.contains(peerId);
     }

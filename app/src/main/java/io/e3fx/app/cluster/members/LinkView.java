@@ -11,7 +11,10 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.QuadCurve;
 
-/** The nodes of a link: its curve, and on it either a label or a fault that is confined to this link. */
+/**
+ * The JavaFX nodes that draw a link between two members: a curve, with either a label or a badge for a fault that
+ * affects only this link.
+ */
 record LinkView(QuadCurve curve, Label label, FaultBadge badge) {
 
     static LinkView create(Consumer<String> heal, Texts texts) {

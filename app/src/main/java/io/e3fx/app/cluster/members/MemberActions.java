@@ -14,7 +14,10 @@ public interface MemberActions {
     /** Why the member's process crashed or failed to start, with the path of its log; empty if it has not failed. */
     Optional<String> failure(String member);
 
-    /** The injected faults that were last seen on the local members. Poll it: a call may start a refresh. */
+    /**
+     * Returns the last known injected faults of the local members. Call this method periodically; a call may start a
+     * refresh.
+     */
     default List<InjectedFault> faults() {
         return List.of();
     }

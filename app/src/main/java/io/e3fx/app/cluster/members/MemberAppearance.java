@@ -62,12 +62,12 @@ record MemberAppearance(Icon icon, String word, String styleClass) {
                 .orElseGet(() -> texts.get("role.down"));
     }
 
-    /** Whether the member leads or follows. */
+    /** Whether the member is the leader or a follower. */
     boolean isHealthy() {
         return styleClass.equals("leader") || styleClass.equals("follower");
     }
 
-    /** Gives the node this style class and none of the others. */
+    /** Adds this appearance's style class to the node, and removes the style classes of other appearances. */
     void style(Node node) {
         STYLE_CLASSES.forEach(name -> Nodes.style(node, name, name.equals(styleClass)));
     }

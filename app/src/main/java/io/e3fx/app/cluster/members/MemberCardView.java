@@ -123,7 +123,8 @@ final class MemberCardView extends VBox {
         stats.getStyleClass().add("member-stats");
         faults = new FaultBadge(
                 _ -> {
-                    // The Heal button disappears, and the focus would move to the next member's Stop button.
+                    // The Heal button is about to disappear. Move the focus now, or it would jump to the next member's
+                    // Stop button.
                     menu.requestFocus();
                     run.accept(MemberCommand.HEAL, memberName);
                 },
@@ -163,7 +164,7 @@ final class MemberCardView extends VBox {
                 MemberCommand.possible(card.process(), card.member().observedState());
         Nodes.show(menu, isLocal);
         menu.show(possible);
-        // Each button keeps its place, so that none appears under the pointer that has just clicked another.
+        // The buttons never move, so that a second click cannot land on a different button.
         List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocal));
         enable(start, possible.contains(MemberCommand.START));
         enable(stop, possible.contains(MemberCommand.STOP));

@@ -42,7 +42,7 @@ final class MemberChip extends Button {
         appearance.style(this);
         icon.show(appearance.icon());
         role.setText(appearance.word());
-        // A problem is always spelled out.
+        // An unhealthy member shows its state as text even in compact mode.
         Nodes.show(role, !isCompact || !appearance.isHealthy());
         setAccessibleText(texts.get("members.chip", member, appearance.word()));
     }

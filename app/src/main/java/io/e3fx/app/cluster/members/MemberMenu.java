@@ -37,7 +37,8 @@ final class MemberMenu extends MenuButton {
         getStyleClass().addAll(Styles.BUTTON_ICON, Styles.SMALL, Styles.FLAT, Tweaks.NO_ARROW);
         setTooltip(new Tooltip(texts.get("member.menu", member)));
         setAccessibleText(texts.get("member.menu", member));
-        // Where it fits neither below nor above, the menu would cover the button, and a double click would run an item.
+        // Open to the side. A menu that fits neither below nor above would cover the button, and a double click would
+        // then run an item.
         setPopupSide(Side.RIGHT);
         setOnShowing(_ -> list());
     }

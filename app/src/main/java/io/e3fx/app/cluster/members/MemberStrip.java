@@ -57,14 +57,14 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         subscriptions.add(widthProperty().subscribe(_ -> tick()));
     }
 
-    /** Updates the strip; call it periodically, since it says how long a member has been down. */
+    /** Updates the strip. Call this periodically, because the strip shows how long a member has been down. */
     public void tick() {
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         double spare = getWidth() - FACTS_WIDTH;
         showChips(cards, spare < cards.size() * CHIP_WIDTH);
         ObservedCluster cluster = model.clusterProperty().get();
         showFacts(cluster, spare < cards.size() * COMPACT_CHIP_WIDTH);
-        // Can be omitted for space, because the chips also identify the leader.
+        // Hide the leader label if space is short, because the chips also identify the leader.
         Nodes.show(leader, cluster.leader().isEmpty() || spare - LEADER_WIDTH >= cards.size() * CHIP_WIDTH);
     }
 

@@ -54,7 +54,7 @@ final class TopologyPane extends Region {
         }
         for (int i = 0; i < cards.size(); i++) {
             String name = names.get(i);
-            // A link shows only its worst fault, so the card lists all.
+            // A link shows only its most severe fault, so the card lists all of the member's faults.
             cards.get(i)
                     .show(
                             shown.get(i),
@@ -114,7 +114,7 @@ final class TopologyPane extends Region {
         return (index + cards.size() % 2) / 2;
     }
 
-    /** -1: left; 0: centre; 1: right. */
+    /** Returns the card's column: -1 for left, 0 for centre, 1 for right. */
     private int side(int index) {
         int place = index + cards.size() % 2;
         return place == 1 && index == 0 ? 0 : place % 2 * 2 - 1;
@@ -134,7 +134,10 @@ final class TopologyPane extends Region {
                 .orElse(0);
     }
 
-    /** Where the link to a peer leaves a card. The centred card reaches the row below directly, and others through the gap. */
+    /**
+     * Returns the point on a card where its link to a peer starts. Links from the centred card go directly to the row
+     * below, and through the gap between the columns to lower rows.
+     */
     private Point2D anchor(int index, int peer) {
         Region card = cards.get(index);
         double centre = card.getLayoutX() + card.getWidth() / 2;

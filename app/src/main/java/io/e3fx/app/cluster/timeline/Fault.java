@@ -4,7 +4,7 @@ import io.e3fx.app.cluster.members.InjectedFault;
 import java.time.Duration;
 
 /**
- * An injected fault, without its end time, so that it is equal from one poll to the next.
+ * An injected fault. The end time is omitted, so that the same fault compares equal across polls.
  *
  * @param delay the added latency; zero for a partition
  * @param isPartial whether some links or directions are unaffected

@@ -8,7 +8,10 @@ import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the gaps between acknowledged probes. A gap needs an earlier acknowledgement, which shows that the probe works. */
+/**
+ * Finds the periods in which no write probe was acknowledged. Gaps are reported only after a first acknowledgement has
+ * shown that the probe works.
+ */
 final class GapDetector {
 
     /** A shorter delay counts as latency, not as a gap. */
@@ -21,7 +24,7 @@ final class GapDetector {
     private @Nullable Instant firstUnacknowledged;
     private Optional<WriteGap> open = Optional.empty();
 
-    /** Returns the gap that this event ends. */
+    /** Processes a probe event. If the event ends a gap, returns that gap. */
     Optional<WriteGap> accept(ProbeEvent event) {
         return switch (event) {
             case ProbeEvent.Sent sent -> {
@@ -46,7 +49,8 @@ final class GapDetector {
         if (firstUnacknowledged == null) {
             firstUnacknowledged = sent.at();
         }
-        // The probe that is just being sent proves nothing yet, and one member's silence says nothing about the others.
+        // A gap counts only once every member has been tried without a response. The probe being sent now does not
+        // count yet.
         if (lastRound.size() >= sent.endpointCount()) {
             Duration atLeast = Duration.between(firstUnacknowledged, lastRound.getFirst());
             if (atLeast.compareTo(MIN_GAP) >= 0) {

@@ -31,7 +31,7 @@ final class History {
     /** Polls are a second apart, or a few if members time out. */
     static final Duration MAX_SILENCE = Duration.ofSeconds(6);
 
-    /** Writes are known to have worked throughout only between acknowledgements that are this close. */
+    /** Writes count as continuously available only between acknowledgements that are at most this far apart. */
     private static final Duration MAX_WRITE_SILENCE = Duration.ofMillis(700);
 
     /** Samples write latencies at this interval, so that an hour of them fits in a track. */
@@ -63,7 +63,7 @@ final class History {
         recordAbsent(now);
         now.cards().forEach(card -> recordMember(now, card));
         now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
-        // The same view comes again, without a poll, when a local process is started or stopped.
+        // Starting or stopping a local process republishes the previous poll result, which is not a new measurement.
         if (previous == null || !previous.cluster().equals(now.cluster())) {
             recordMetrics(now);
             previous = now;
@@ -91,7 +91,10 @@ final class History {
         }
     }
 
-    /** Notes that later polls are of another keyspace, whose revisions cannot be compared with the earlier ones. */
+    /**
+     * Records that later polls come from a different keyspace, whose revisions are not comparable with earlier
+     * revisions.
+     */
     void switchKeyspace() {
         previous = null;
     }
@@ -110,7 +113,7 @@ final class History {
         return writes;
     }
 
-    /** The events, newest first, with the gap that is in progress. */
+    /** Returns the events, newest first, including any write gap that is still in progress. */
     List<TimelineEvent> events() {
         return Stream.concat(gaps.open().stream(), events.reversed().stream())
                 .sorted(Comparator.comparing(TimelineEvent::at).reversed())
@@ -169,7 +172,7 @@ final class History {
         lane.faults().observe(now.at(), faults);
     }
 
-    /** A member that was wiped rejoins with its name and a new ID, and continues its lane. */
+    /** A wiped member rejoins with the same name but a new ID, and keeps its lane in the chart. */
     private Optional<String> predecessor(Observation now, String name) {
         return lanes.entrySet().stream()
                 .filter(lane -> lane.getValue().name().equals(name))
@@ -179,7 +182,10 @@ final class History {
                 .findAny();
     }
 
-    /** An election is one event, not one more for each member that learns of the result. */
+    /**
+     * Whether a role change gets its own event. An election is listed once, not again for each member that learns the
+     * result.
+     */
     private static boolean isNews(Role before, Role role) {
         return role != before
                 && !(role.isHealthy() && (before == Role.NO_LEADER || (role == Role.LEADER && before.isHealthy())));
@@ -230,7 +236,8 @@ final class History {
     }
 
     /**
-     * Empty unless both polls reached a member that has a leader, because a member catching up would look like a burst.
+     * Returns the revision rate between the last two polls. Empty unless both polls reached a member that has a leader,
+     * because a member that is catching up would look like a burst of writes.
      */
     private OptionalDouble revisionsPerSecond(Observation now) {
         if (previous == null) {

@@ -70,7 +70,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         };
     }
 
-    /** A fault is a frame around the roles, with its name at the right end. */
+    /** Draws each fault as a frame around the lane's roles, with the fault's name at the right end. */
     private void faults(Lane lane, double top) {
         double height = BAR_EM * pen.em();
         for (Span<List<Fault>> span : lane.faults().since(axis.from())) {
@@ -105,7 +105,8 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         double height = BAR_EM * pen.em();
         for (Span<Boolean> span : history.writes().since(axis.from())) {
             if (Duration.between(span.from(), span.to()).compareTo(ProbeSchedule.SHOWN) < 0) {
-                // Rare probes merge in a long range, and must not look like continuous ones.
+                // Draw isolated probes as short ticks. Over a long time range they blend together, and must not look
+                // like continuous probing.
                 pen.fill(Ink.WRITES, axis.x(span.from()), top + 0.7 * height, 1, 0.3 * height);
             } else {
                 bar(Ink.WRITES, span.from(), span.to(), top);
@@ -161,7 +162,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         pen.fill(ink, axis.x(from), top, axis.x(to) - axis.x(from), BAR_EM * pen.em());
     }
 
-    /** Covers the line of an election, which would strike through the text. */
+    /** Draws a label on a filled background, so that an election's line does not strike through the text. */
     private void label(Ink fill, String text, Span<?> span, double top) {
         double em = pen.em();
         double width = axis.x(span.to()) - axis.x(span.from());

@@ -34,7 +34,10 @@ record MetricPainter(Pen pen, TimeAxis axis, History history, TimelineTexts text
         }
     }
 
-    /** The smallest of 1, 2 or 5 times a power of ten that is not less than the value, and at least 10, so that jitter stays small. */
+    /**
+     * Rounds up to the next number in the series 10, 20, 50, 100 and so on. The minimum of 10 keeps jitter from filling
+     * the chart.
+     */
     private static double roundUp(double value) {
         double power = Math.pow(10, Math.floor(Math.log10(Math.max(10, value))));
         return power * (value <= power ? 1 : value <= 2 * power ? 2 : value <= 5 * power ? 5 : 10);

@@ -12,7 +12,7 @@ import javafx.scene.text.Text;
 /** Invisible nodes through which a canvas gets its colours and font from the style sheets. */
 final class Palette extends Group {
 
-    /** A colour: the fill of the style class {@code ink-NAME}. */
+    /** A chart colour, defined by the fill of the style class {@code ink-NAME}. */
     enum Ink {
         TEXT,
         MUTED,

@@ -7,7 +7,7 @@ import javafx.scene.canvas.GraphicsContext;
 /** Drawing operations in the colours and font of a palette. */
 record Pen(GraphicsContext graphics, Palette palette) {
 
-    /** The font size, of which all distances are multiples. */
+    /** The font size, which is the unit for all distances in the chart. */
     double em() {
         return palette.font().getSize();
     }
@@ -41,7 +41,7 @@ record Pen(GraphicsContext graphics, Palette palette) {
                 : text.substring(0, Math.max(0, (int) (text.length() * maxWidth / width) - 2)) + "…";
     }
 
-    /** Hatches an area, which means "not observed" wherever nothing is drawn over it. */
+    /** Hatches an area. Hatching that remains visible marks a period that was not observed. */
     void hatch(double left, double top, double right, double height) {
         graphics.setStroke(palette.paint(Ink.GRID));
         graphics.setLineWidth(1);

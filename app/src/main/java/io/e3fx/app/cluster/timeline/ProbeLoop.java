@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ProbeLoop implements AutoCloseable {
 
-    /** More than the fast schedule sends within the timeouts of a probe. */
+    /** Exceeds the number of probes that the fastest schedule can send before the first of them times out. */
     private static final int MAX_IN_FLIGHT = 64;
 
     private static final int MAX_BUFFERED = 4_096;

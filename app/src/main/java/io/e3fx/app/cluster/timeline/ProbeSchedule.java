@@ -14,7 +14,10 @@ final class ProbeSchedule {
     static final Duration SHOWN = Duration.ofMillis(250);
     static final Duration IDLE = Duration.ofSeconds(5);
 
-    /** How long the rate stays high after a change or failure. Limits fast probing of a cluster that stays down. */
+    /**
+     * How long fast probing continues after a change or failure. The limit prevents endless fast probing of a cluster
+     * that stays down.
+     */
     static final Duration ALERT = Duration.ofSeconds(15);
 
     private @Nullable Instant lastSent;

@@ -3,7 +3,7 @@ package io.e3fx.app.cluster.timeline;
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
 import io.e3fx.launcher.cluster.process.ProcessState;
 
-/** What a member's lane shows. */
+/** The member's role or state, as shown in its timeline lane. */
 enum Role {
     LEADER,
     FOLLOWER,

@@ -14,18 +14,18 @@ record TimeAxis(Instant to, Duration range, double left, double right) {
         return to.minus(range);
     }
 
-    /** Clamped to the axis. */
+    /** Converts between a time and an x coordinate, clamping the result to the axis. */
     double x(Instant time) {
         double share = (double) (time.toEpochMilli() - to.toEpochMilli()) / range.toMillis() + 1;
         return left + Math.clamp(share, 0, 1) * (right - left);
     }
 
-    /** Clamped to the axis. */
+    /** Converts between a time and an x coordinate, clamping the result to the axis. */
     Instant time(double x) {
         return to.minusMillis(Math.round(Math.clamp((right - x) / (right - left), 0, 1) * range.toMillis()));
     }
 
-    /** Round times that are at least this many pixels apart. */
+    /** Returns the times of the tick marks: round values at least {@code minDistance} pixels apart. */
     List<Instant> ticks(double minDistance) {
         double minSeconds = range.toSeconds() * minDistance / (right - left);
         long step = LongStream.of(STEP_SECONDS)

@@ -21,8 +21,8 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /**
- * Draws the history of a cluster on one canvas. It follows the model and draws only while it is on the screen, so it need not
- * be closed. The pointer or the arrow keys move a cursor that shows the values at one time.
+ * Draws the history of a cluster on one canvas. The chart observes the model and draws only while on screen, so it does
+ * not need to be closed. The pointer or the arrow keys move a cursor that shows the values at a point in time.
  */
 public final class TimelineChart extends Region {
 
@@ -83,7 +83,7 @@ public final class TimelineChart extends Region {
         return drawCount;
     }
 
-    /** The time of the cursor while the pointer is elsewhere. */
+    /** The time at which the cursor is drawn while the pointer is outside the chart. */
     ObjectProperty<Optional<Instant>> markedProperty() {
         return marked;
     }

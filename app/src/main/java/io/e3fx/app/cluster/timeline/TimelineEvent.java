@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
 
-/** Something that happened to a cluster. Except for a gap, its time is that of the poll that first saw it. */
+/**
+ * An event in a cluster's history. Its time is the time of the poll that first observed it, except for a {@link
+ * WriteGap}.
+ */
 sealed interface TimelineEvent {
 
     Instant at();
@@ -20,18 +23,18 @@ sealed interface TimelineEvent {
     record FaultCleared(Instant at, String member, Fault fault) implements TimelineEvent {}
 
     /**
-     * A period in which no write probe was acknowledged. Its true length lies between two bounds.
+     * A period in which no write probe was acknowledged. Only a lower and an upper bound of its length are known.
      *
      * @param at when the first unacknowledged probe was sent
-     * @param atLeast for how long after that every member was still tried without a response
-     * @param lastWrite the acknowledgement before the gap
-     * @param until the acknowledgement after the gap, or the last probe if the end was not seen
-     * @param hasEnded whether the end was seen
+     * @param atLeast the lower bound: how long after {@code at} probes to every member still got no response
+     * @param lastWrite the last acknowledgement before the gap
+     * @param until the first acknowledgement after the gap, or the last probe if the end was not observed
+     * @param hasEnded whether the end was observed
      */
     record WriteGap(Instant at, Duration atLeast, Instant lastWrite, Instant until, boolean hasEnded)
             implements TimelineEvent {
 
-        /** The upper bound, if it {@link #hasEnded}. */
+        /** The upper bound of the gap's length. Valid only if {@link #hasEnded}. */
         Duration atMost() {
             return Duration.between(lastWrite, until);
         }

@@ -45,7 +45,9 @@ record TimelineTexts(Texts texts) {
         };
     }
 
-    /** Both bounds, rounded outwards to a tenth of a second. */
+    /**
+     * Formats the gap's length in tenths of a second, with the lower bound rounded down and the upper bound rounded up.
+     */
     String length(WriteGap gap) {
         double atLeast = Math.floorDiv(gap.atLeast().toMillis(), 100) / 10.0;
         return gap.hasEnded()

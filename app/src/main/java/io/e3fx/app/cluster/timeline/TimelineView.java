@@ -112,7 +112,7 @@ final class TimelineView extends BorderPane {
         return box;
     }
 
-    /** Puts the cursor at this time, and widens the range if it does not reach that far. */
+    /** Moves the cursor to the given time, and widens the time range if necessary to include it. */
     private void mark(Instant time) {
         Duration age = Duration.between(time, model.updatedProperty().getValue());
         if (age.compareTo(chart.rangeProperty().get()) > 0) {
@@ -147,7 +147,7 @@ final class TimelineView extends BorderPane {
             TimelineEvent selected = events.getSelectionModel().getSelectedItem();
             isUpdating = true;
             events.getItems().setAll(newest);
-            // A gap in progress is a new value with each poll.
+            // Each poll creates a new value for an ongoing gap, so match gaps by their start time.
             newest.stream()
                     .filter(event -> event.equals(selected)
                             || (event instanceof TimelineEvent.WriteGap

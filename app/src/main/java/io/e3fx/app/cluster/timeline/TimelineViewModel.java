@@ -49,7 +49,7 @@ public final class TimelineViewModel implements AutoCloseable {
         polls.unsubscribe();
         history.switchKeyspace();
         session = Optional.of(polling);
-        // Not a change listener: a poll that finds nothing new still extends the lanes.
+        // A change listener would miss polls that find nothing new, and those must still extend the lanes.
         var _ = members.cardsProperty().get();
         polls = members.cardsProperty().subscribe(() -> record(members));
         restartProbe();

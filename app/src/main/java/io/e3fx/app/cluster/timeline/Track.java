@@ -10,7 +10,7 @@ import java.util.Optional;
 /** A value over time, as a bounded sequence of spans. The value is unknown wherever there is no span. */
 final class Track<T> {
 
-    /** An hour of polls. */
+    /** Enough for an hour of polls. */
     static final int MAX_SPANS = 7_500;
 
     record Span<T>(Instant from, Instant to, T value) {}
@@ -19,7 +19,7 @@ final class Track<T> {
     private final Duration maxSilence;
     private boolean isOpen;
 
-    /** Nothing is assumed about the time between two observations that are more than {@code maxSilence} apart. */
+    /** Creates a track. The value is unknown between two observations that are more than {@code maxSilence} apart. */
     Track(Duration maxSilence) {
         this.maxSilence = maxSilence;
     }

@@ -10,7 +10,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedBar;
 
-/** The parts of a database as a bar with a legend. The bar includes the remaining quota unless that would hide the parts. */
+/**
+ * Shows a breakdown of the database size as a bar with a legend. The bar includes the unused quota, unless that would
+ * make the other segments too small to see.
+ */
 final class SpacePane extends VBox {
     private static final double MIN_VISIBLE_SHARE = 0.1;
 

@@ -29,7 +29,7 @@ record StorageTexts(Texts texts, FailureMessages problems) {
         return (name.size() > parent.size() ? name.slice(parent.size(), name.size()) : name).toString();
     }
 
-    /** The whole name, and the figures on a second line. */
+    /** Returns the node's full name, with its usage figures on a second line. */
     String details(UsageNode node) {
         return name(node, Bytes.EMPTY) + "\n" + get("details", Sizes.text(node.bytes()), node.keys())
                 + (node.historyBytes() > 0 ? "\n" + get("details.history", Sizes.text(node.historyBytes())) : "");

@@ -26,8 +26,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.text.Text;
 
 /**
- * Two levels below the prefix that is selected in the tree, as a treemap. A click selects a tile in the tree, which drills down;
- * the arrow keys, Enter and Backspace do the same.
+ * A treemap of the two levels below the prefix that is selected in the tree. Clicking a tile selects it in the tree and
+ * so drills down. The arrow keys, Enter and Backspace also navigate.
  */
 final class TreemapPane extends BorderPane {
     private static final double PADDING = 4;

@@ -9,7 +9,7 @@ public final class LaterWritesBanner {
 
     private LaterWritesBanner() {}
 
-    /** Shows the warning in {@code banner}, or hides the banner if there is none. */
+    /** Shows the warning in {@code banner}, or hides the banner if no warning applies. */
     public static void show(Banner banner, LaterWrites writes, Texts texts) {
         switch (writes) {
             case LaterWrites.None _ -> banner.hide();

@@ -66,7 +66,10 @@ public final class KubernetesObject {
         }
     }
 
-    /** The API server writes compact JSON and always sets a UID; a manifest that an application keeps in etcd is plain text. */
+    /**
+     * Recognizes only compact JSON with a UID, which is what the API server writes. A manifest stored by another
+     * application is treated as plain text.
+     */
     private static Optional<KubernetesObject> ofJson(Bytes value) {
         if (value.startsWith(JSON_START)
                 && value.isText()
@@ -91,18 +94,18 @@ public final class KubernetesObject {
     }
 
     /**
-     * The object as {@code kubectl get -o yaml} prints it; empty if it is corrupt or too large. A masked Secret is
-     * never empty, so that no caller falls back to showing its bytes.
+     * Returns the object as {@code kubectl get -o yaml} prints it; empty if it is corrupt or too large. The result is
+     * never empty for a masked Secret, so that no caller falls back to showing the Secret's bytes.
      *
-     * @param modRevision becomes {@code resourceVersion}, which is not stored; 0 to omit it
+     * @param modRevision shown as {@code resourceVersion}, which Kubernetes does not store; 0 to omit the field
      */
     public Optional<String> yaml(long modRevision, Disclosure disclosure) {
         return yaml(modRevision, disclosure, this, "");
     }
 
     /**
-     * One side of a diff, without {@code resourceVersion}. As in {@code kubectl diff}, the mask of a value that differs in the
-     * other object is followed by the name of the side.
+     * Returns the YAML for one side of a diff, without {@code resourceVersion}. As in {@code kubectl diff}, a masked
+     * value that differs between the two objects is labelled with the name of the side.
      */
     public Optional<String> diffYaml(Disclosure disclosure, KubernetesObject other, String side) {
         return yaml(0, disclosure, other, " (" + side + ")");
@@ -132,7 +135,10 @@ public final class KubernetesObject {
         }
     }
 
-    /** Masks everything that may hold the data: also unknown fields, and the copies that tools keep in annotations. */
+    /**
+     * Masks everything that may contain the Secret's data, including unknown fields and the copies that tools store in
+     * annotations.
+     */
     private static void mask(Map<Object, Object> secret, Map<Object, Object> metadata, Map<?, ?> other, String marker) {
         List<String> visible = List.of("apiVersion", "kind", "metadata", "type", "immutable");
         secret.replaceAll((name, field) -> {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns the protobuf form of one object into the tree of its JSON form (see {@link YamlWriter}). A field that the descriptors lack,
- * or that does not match its descriptor, appears under its number.
+ * Decodes a protobuf object into the tree that its JSON form would have (see {@link YamlWriter}). A field with a
+ * missing or mismatched descriptor is keyed by its field number.
  */
 final class ObjectDecoder {
 
@@ -88,7 +88,7 @@ final class ObjectDecoder {
         }
     }
 
-    /** A map if the values are well-formed map entries, otherwise the list. */
+    /** Returns a map if the values are well-formed map entries, and otherwise the list itself. */
     private static Object collection(FieldDescriptorProto field, List<Object> values) {
         if (!field.hasTypeName() || !Schema.named(field.getTypeName()).isMapEntry()) {
             return values;
@@ -156,7 +156,7 @@ final class ObjectDecoder {
                 : format.format(Instant.ofEpochSecond(seconds, number(time, "nanos")));
     }
 
-    /** In a form that Go's {@code time.ParseDuration} reads, such as {@code 1h30m}. */
+    /** Formats a duration in the syntax of Go's {@code time.ParseDuration}, such as {@code 1h30m}. */
     private static String duration(long nanos) {
         String text = Duration.ofNanos(nanos).abs().toString().substring("PT".length());
         return (nanos < 0 ? "-" : "") + text.toLowerCase(Locale.ROOT);

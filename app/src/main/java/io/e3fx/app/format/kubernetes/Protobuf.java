@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** Decodes protobuf without a schema, as {@code protoc --decode_raw} does: fields have numbers, and their types are guessed. */
 public final class Protobuf {
 
-    /** Arbitrary bytes often parse as a message, but with field numbers that no schema has. */
+    /** Arbitrary bytes often parse as a protobuf message, but usually with implausibly large field numbers. */
     private static final int MAX_PLAUSIBLE_NUMBER = 20_000;
 
     private Protobuf() {}
@@ -64,14 +64,14 @@ public final class Protobuf {
     }
 
     private static Object guess(Wire wire, ByteString bytes, int depth) {
-        // A line feed is also the tag of a length-delimited field 1.
+        // A leading line feed is ambiguous: the same byte is the tag of a length-delimited field number 1.
         boolean isText = bytes.isEmpty() || (bytes.byteAt(0) != '\n' && isText(bytes));
         Optional<List<Wire.Field>> fields =
                 isText || depth >= Wire.MAX_DEPTH ? Optional.empty() : plausibleFields(wire, bytes);
         return fields.isPresent() ? byNumber(wire, fields.get(), depth + 1) : textOrBinary(bytes);
     }
 
-    /** A string, or the bytes themselves if they are not UTF-8. */
+    /** Returns the bytes as a string if they are valid UTF-8, and otherwise unchanged. */
     static Object textOrBinary(ByteString bytes) {
         return bytes.isValidUtf8() ? bytes.toStringUtf8() : bytes;
     }

@@ -41,7 +41,10 @@ final class Schema {
             JobStatus.active JobStatus.succeeded JobStatus.failed
             """);
 
-    /** Strings that JSON shows even when empty. Protobuf stores nearly all others whether or not they were set. */
+    /**
+     * String fields that JSON shows even when empty. Other empty strings are omitted, because protobuf stores nearly
+     * all of them even if they were never set.
+     */
     private static final Set<String> KEPT_EMPTY_STRINGS = names("""
             PersistentVolumeClaimSpec.storageClassName volumeAttributesClassName runtimeClassName ingressClassName
             HostPathVolumeSource.type RoleRef.apiGroup TypedLocalObjectReference.apiGroup TypedObjectReference.apiGroup

@@ -65,7 +65,7 @@ final class YamlWriter {
 
     private YamlWriter() {}
 
-    /** The tree as one document, or throws {@link UndecodableException} if that would be too long. */
+    /** Writes the tree as one YAML document. Throws {@link UndecodableException} if the document would be too long. */
     static String write(Object tree) {
         YamlWriter writer = new YamlWriter();
         writer.emitter.emit(new StreamStartEvent());

@@ -5,16 +5,16 @@ import javafx.geometry.Point2D;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a drag has left the window. An exit event does not prove that: it is also sent when the drag is cancelled, or
- * is released where nothing accepts it. Nor does the pointer's position, because another window may cover ours. Points are in
- * screen coordinates. Not thread-safe.
+ * Decides whether a drag has left the window. An exit event alone is not enough, because JavaFX also sends one when a
+ * drag is cancelled or is released where nothing accepts it. The pointer's position is not enough either, because
+ * another window may cover ours. Points are in screen coordinates. Not thread-safe.
  */
 final class DragExitDetector {
 
     /** How often {@link #poll} is called. */
     static final Duration INTERVAL = Duration.ofMillis(40);
 
-    /** Allows one full interval for the end event of a drag that is released while the pointer moves. */
+    /** If a drag is released while the pointer moves, its end event gets one full interval to arrive. */
     private static final int POLLS_AFTER_MOVE = 2;
 
     /** Longer than the system's animation of a cancelled drag. */
@@ -32,7 +32,7 @@ final class DragExitDetector {
         pollsLeft = INSIDE;
     }
 
-    /** The pointer enters another window only by moving. */
+    /** Records an exit event. The pointer can have entered another window only if it has moved. */
     void exited(Point2D pointer) {
         hasMoved = lastOver == null || lastOver.distance(pointer) >= 1;
         pollsLeft = hasMoved ? POLLS_AFTER_MOVE : POLLS_AFTER_REST;

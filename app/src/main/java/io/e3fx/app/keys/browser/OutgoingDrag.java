@@ -29,7 +29,7 @@ final class OutgoingDrag {
         this.drops = drops;
     }
 
-    /** Follows the drag that is beginning in this scene, until it is done. */
+    /** Tracks the drag that is starting in the scene until the drag ends. */
     static void follow(Scene scene, TreeDrops drops) {
         OutgoingDrag drag = new OutgoingDrag(scene, drops);
         scene.addEventFilter(DragEvent.ANY, drag.filter);

@@ -32,7 +32,9 @@ import javafx.util.Duration;
  */
 final class TreeDrag {
 
-    /** The longest that a drag's start is delayed while the dragged keys are read. More would feel unresponsive. */
+    /**
+     * The maximum time to delay a drag's start while the dragged keys are read. A longer delay would feel unresponsive.
+     */
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Duration SPRING = Duration.millis(700);
@@ -151,7 +153,7 @@ final class TreeDrag {
         }
     }
 
-    /** Returns the selected keys plus the pressed one, which a press with Control held has just deselected. */
+    /** Returns the selected keys plus the key under the pointer, which a Control-click has just deselected. */
     private List<Key> wanted() {
         return Stream.concat(model.selectedKeys().stream(), pressed.stream())
                 .filter(key -> !key.isRoot())

@@ -34,7 +34,7 @@ public final class DraftFiles {
     private final Path folder;
     private final DraftLimits limits;
 
-    /** The folder need not exist. */
+    /** Creates a store in the given folder, which does not have to exist yet. */
     public DraftFiles(Path folder, DraftLimits limits) {
         this.folder = folder;
         this.limits = limits;
@@ -61,7 +61,7 @@ public final class DraftFiles {
                 continue;
             }
             drafts.add(draft.get());
-            // Format 1 derived the name from another spelling of the key.
+            // File format 1 derived the file name from a different spelling of the key.
             Path expected = file(draft.get().key());
             if (!Files.exists(expected)) {
                 Files.move(file, expected);

@@ -5,15 +5,15 @@ import java.util.Collection;
 /**
  * Limits on the drafts of one cluster. Immutable.
  *
- * @param maxDrafts the most that can plausibly be work in progress
- * @param maxBytes the total size, limited because all drafts are loaded into memory when the cluster is opened
+ * @param maxDrafts the maximum number of drafts; no user plausibly works on more
+ * @param maxBytes the maximum total size, because all drafts are loaded into memory when the cluster is opened
  */
 public record DraftLimits(int maxDrafts, long maxBytes) {
 
     /** Allows 200 drafts, or 16 drafts of one-megabyte values. */
     public static final DraftLimits DEFAULTS = new DraftLimits(200, 64L * 1024 * 1024);
 
-    /** Whether another draft may be added to these. */
+    /** Whether the limits allow one more draft in addition to the given drafts. */
     public boolean hasCapacity(Collection<Draft> drafts) {
         return drafts.size() < maxDrafts
                 && drafts.stream().mapToLong(Draft::bytes).sum() < maxBytes;

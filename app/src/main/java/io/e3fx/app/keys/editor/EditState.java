@@ -123,7 +123,7 @@ public sealed interface EditState {
         /** The save was definitely not applied. */
         record Failed(EtcdException failure) implements Note {}
 
-        /** A conflict that is shown as a failed save. */
+        /** The save's condition failed, and the conflict is shown as an error message. */
         record GuardFailed(ConflictText text) implements Note {}
 
         /** The save got no response, and the new value is not visible on the server so far. */
@@ -141,7 +141,10 @@ public sealed interface EditState {
         /** The key was read. */
         record Read(KeyNode node) implements Input {}
 
-        /** The key of a restored draft was read. Its base may be from before a rollback, so indexes are not compared. */
+        /**
+         * The key of a restored draft was read. Revisions are not compared, because the cluster may have been rolled
+         * back since the draft was started.
+         */
         record Reread(KeyNode node) implements Input {}
 
         /** A read found that the key does not exist. */

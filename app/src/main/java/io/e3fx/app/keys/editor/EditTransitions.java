@@ -215,7 +215,10 @@ final class EditTransitions {
         };
     }
 
-    /** Compares with the entry that the save found, unless a read would add something: a lease's TTL, or a later change. */
+    /**
+     * Handles a save conflict by comparing the draft with the entry that the server returned. Reads the key instead if
+     * that would reveal more: a lease's TTL, or a later change.
+     */
     private static EditState conflict(Saving saving, Optional<KeyNode> current) {
         Comparing comparing = new Comparing(saving.base(), saving.draft());
         boolean isIncomplete = current.filter(

@@ -54,8 +54,8 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<Key>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
 
     /**
-     * Keys whose draft came from disk or from another page, until they are saved. The cluster may have been restored from a
-     * snapshot meanwhile, and then the draft's index can belong to another value.
+     * Keys with an unsaved draft that came from disk or from another page. If the cluster has since been restored from
+     * a snapshot, the draft's base revision may now refer to a different value.
      */
     private final Set<Key> restoredKeys = new HashSet<>();
 
@@ -64,7 +64,9 @@ public final class EditorViewModel {
     private boolean isHeld;
     private Predicate<Key> elsewhere = _ -> false;
 
-    /** Creates an editor with no selection that also reads directories from the server. */
+    /**
+     * Creates an editor with no selection. This editor reads directories from the server instead of from a loaded tree.
+     */
     EditorViewModel(KeyAccess access, Background background, InstantSource clock) {
         this(access, background, clock, _ -> Optional.empty());
     }
@@ -192,8 +194,8 @@ public final class EditorViewModel {
     }
 
     /**
-     * Returns the state to retain while another key is shown: always a draft, but a plain value only if its key is
-     * open.
+     * Returns the state to retain while another key is shown. A draft is always retained; an unedited value only if its
+     * key is open.
      */
     private Optional<EditState> stateToRetain(Key key, EditState left) {
         if (isDraft(left)) {
@@ -220,7 +222,7 @@ public final class EditorViewModel {
         state.get().path().ifPresent(this::read);
     }
 
-    /** Begins to edit the key that is shown, unless its draft is elsewhere or there are too many drafts. */
+    /** Starts editing the displayed key, unless another page has a draft of it or the draft limit has been reached. */
     public void edit() {
         if (isElsewhere()) {
             handleShown(new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE));

@@ -68,7 +68,7 @@ final class LeaseRow extends PropertyLine {
         if (!isSameKey || !isSameLease) {
             reading.cancel();
             found(Optional.empty());
-            // A key that gets a new lease with every put must not cost a request per put.
+            // Rate-limit the lookups, because a key may get a new lease with every put.
             next = isSameKey ? earliest : Instant.MIN;
         }
     }

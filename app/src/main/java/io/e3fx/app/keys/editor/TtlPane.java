@@ -136,7 +136,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
     }
 
     /**
-     * Shows and polls the key's lease, for APIs that have leases. With those, a TTL change preserves the value on the
+     * Shows and polls the key's lease, if the API has leases. In such an API, a TTL change preserves the value on the
      * server and always notifies watchers.
      *
      * @param open shows the lease with the given ID
@@ -150,7 +150,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
         typed.setTooltip(new Tooltip(texts.get("ttl.lease.tooltip")));
     }
 
-    /** Shows only the lease and the TTL that a snapshot has stored, which does not count down. */
+    /** Shows only the lease and TTL stored in a snapshot, without a countdown. */
     public void showStoredTtl() {
         isStored = true;
         getChildren().removeIf(part -> !(part instanceof PropertyLine) || part.equals(expiresRow));

@@ -84,7 +84,10 @@ public final class TtlViewModel {
         }
     }
 
-    /** Whether this version of the shown key has no TTL of its own, but is still on the same lease. */
+    /**
+     * Whether the node is a version of the displayed key that reports no expiration but has the same lease, so that the
+     * known TTL still applies.
+     */
     boolean keepsTtl(KeyNode node) {
         return node.lease() != 0
                 && node.expiration().isEmpty()

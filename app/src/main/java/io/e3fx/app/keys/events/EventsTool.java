@@ -154,7 +154,8 @@ public final class EventsTool implements EventsView.Actions, Tool {
     }
 
     /**
-     * Whether this app caused the event, on this page or on another with the same keys (as another user, for example).
+     * Whether this app caused the event, either on this page or on another page of the same keyspace (opened as a
+     * different user, for example).
      */
     private boolean isFromThisApp(Event event) {
         return isOwn(event)

@@ -59,7 +59,9 @@ public final class EventsViewModel {
     private Instant seenSince;
     private boolean isPastWanted = true;
 
-    /** Initially the list's capacity, because at the root every revision yields an event. */
+    /**
+     * Starts at the list's capacity, which is enough to fill the list for the root, where every revision has an event.
+     */
     private long maxRevisions = EventRing.MAX_EVENTS;
 
     /**
@@ -124,7 +126,7 @@ public final class EventsViewModel {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
                 case WatchUpdate.Reload _ -> {
-                    // A long search is never repeated without the user's request.
+                    // Reset the limit, so that a long search is repeated only if the user asks for it.
                     maxRevisions = EventRing.MAX_EVENTS;
                     seenSince = now;
                     past = new Past.Unavailable(now);

@@ -33,7 +33,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Deleted keys, grouped by the revision that deleted them. Restores the selected deletions, or selected keys of them. */
+/**
+ * Lists deleted keys, grouped by the revision that deleted them. The user can restore whole groups or individual keys.
+ */
 final class DeletedDialog extends PastDialog<Deletions> {
 
     private static final Duration FILTER_DELAY = Duration.ofMillis(150);
@@ -150,7 +152,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
                 this::showDeletions);
     }
 
-    /** A directory that is gone is restored as a whole, even if it took several revisions to delete it. */
+    /** A deleted directory is restored as a whole, even if its deletion spanned several revisions. */
     private void showDeletions(List<Deletion> shown) {
         deletions.getSelectionModel().clearSelection();
         deletions.setItems(FXCollections.observableList(shown));

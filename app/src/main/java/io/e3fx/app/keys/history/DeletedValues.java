@@ -13,13 +13,13 @@ import java.util.function.IntConsumer;
 /** The values of deleted keys, read at the revision before each deletion. */
 final class DeletedValues {
 
-    /** The values of one restore stay in memory so that it can be undone. */
+    /** Limits the size of a restore, because its values are kept in memory for undo. */
     static final int MAX_RESTORE_MIB = 256;
 
     /** etcd's default {@code --max-txn-ops}. */
     private static final int MAX_BATCH_KEYS = 128;
 
-    /** A larger value gets a request of its own. */
+    /** The size limit of a batch. A value that exceeds it is read in a separate request. */
     static final int MAX_BATCH_BYTES = 2 << 20;
 
     private DeletedValues() {}

@@ -31,7 +31,7 @@ import javafx.scene.layout.Priority;
 /** Lists the versions of a key, compares each with the current value, and restores the selected one. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
-    /** Showing more would make the dialog slow. */
+    /** Longer values are truncated, because they would make the dialog slow. */
     private static final int SHOWN_CHARACTERS = 20_000;
 
     private final Key key;

@@ -10,7 +10,7 @@ import java.util.List;
 /** The selected key at an earlier revision. Immutable. */
 sealed interface PastValue {
 
-    /** Holding an arrow key must not send a request for each row. */
+    /** The debounce delay, so that holding an arrow key does not send a request for each row. */
     Duration QUIET = Duration.ofMillis(60);
 
     /** No key is selected. */

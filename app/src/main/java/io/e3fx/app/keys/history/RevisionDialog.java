@@ -142,7 +142,7 @@ final class RevisionDialog {
                         : page.text("revision.notLive.sentence"));
     }
 
-    /** Keeps what the user has begun to type while the same revision was loading. */
+    /** Shows the revision number, without overwriting what the user typed while that revision was loading. */
     private void showRevision(long shown) {
         if (shown > 0 && !Long.valueOf(shown).equals(revision.getUserData())) {
             revision.setUserData(shown);

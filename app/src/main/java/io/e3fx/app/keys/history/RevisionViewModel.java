@@ -41,7 +41,10 @@ final class RevisionViewModel implements AutoCloseable {
         record Failed(long revision, EtcdException failure) implements State {}
     }
 
-    /** Stepping through many revisions must not list the open directories at each one. */
+    /**
+     * The debounce delay, so that stepping through many revisions does not reload the expanded directories at each
+     * step.
+     */
     private static final Duration STEP_QUIET = Duration.ofMillis(150);
 
     private final PastRevisions revisions;
@@ -79,7 +82,7 @@ final class RevisionViewModel implements AutoCloseable {
         open.add(start);
     }
 
-    /** A positive revision, which may have the digit grouping that the app displays. */
+    /** Parses a positive revision number. Accepts the digit grouping that the app displays. */
     static OptionalLong parse(String typed) {
         String digits = typed.strip().replaceAll("[,.'\u2019\\h](?=\\d{3}(?!\\d))", "");
         return digits.matches("[1-9]\\d{0,17}") ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
@@ -192,7 +195,7 @@ final class RevisionViewModel implements AutoCloseable {
         state.set(next);
     }
 
-    /** After a rejected read, the cluster may have been compacted, or restored from an older snapshot. */
+    /** A rejected read may mean that the cluster was compacted, or restored from an older snapshot. */
     private void readFailed(long revision, EtcdException failure) {
         if (failure instanceof RejectedException
                 && state.get() instanceof State.Shown shown

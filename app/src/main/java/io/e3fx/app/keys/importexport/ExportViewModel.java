@@ -139,7 +139,7 @@ public final class ExportViewModel implements AutoCloseable {
         });
     }
 
-    /** Background work that returns its continuation on the FX thread. */
+    /** Background work that returns an action to run on the FX thread. */
     private interface Step {
         Runnable run() throws IOException, EtcdException, InterruptedException;
     }

@@ -47,7 +47,10 @@ final class DeleteDialog extends RequestDialog {
     private OptionalLong revision = OptionalLong.empty();
     private Plan plan;
 
-    /** Asks whether to delete the given keys, if still unchanged, and the given directories recursively. */
+    /**
+     * Asks whether to delete the given nodes. Keys are deleted only if still unchanged, and directories are deleted
+     * recursively.
+     */
     DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
         super(
                 owner,
@@ -150,7 +153,7 @@ final class DeleteDialog extends RequestDialog {
         return switch (count) {
             case DeleteCount.Exact(int keys, int directories, boolean isUndoable) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
-                // A directory that is too large to undo is also too large to delete key by key.
+                // If a directory is too large for its deletion to be undone, it is also too large to delete key by key.
                 boolean isAllOrNothing = revision.isPresent() && !isUndoable;
                 yield texts.join(
                         texts.get(

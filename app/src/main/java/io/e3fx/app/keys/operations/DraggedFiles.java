@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import javafx.util.Subscription;
 
 /**
- * The files of dragged keys. They are read into memory when a drag begins, and written to a private temporary folder only when it
- * leaves the window. They stay until the page is closed, because the receiver may read them later. Confined to the FX thread.
+ * Provides dragged keys as files. The keys are read into memory when a drag begins, and written to a private temporary
+ * folder only when the drag leaves the window. The files remain until the page is closed, because the receiving program
+ * may read them later. Confined to the FX thread.
  */
 final class DraggedFiles implements AutoCloseable {
 
@@ -31,7 +32,7 @@ final class DraggedFiles implements AutoCloseable {
             this.files = files;
         }
 
-        /** Returns why the files could not be written. */
+        /** Writes the files, and returns the error if that fails. */
         synchronized Optional<IOException> write() {
             try {
                 if (!isDeleted) {
@@ -39,7 +40,7 @@ final class DraggedFiles implements AutoCloseable {
                 }
                 return Optional.empty();
             } catch (IOException e) {
-                // The receiver must not get only some of the files.
+                // Delete what was written, so that the receiving program does not get an incomplete set of files.
                 var _ = delete();
                 return Optional.of(e);
             }
@@ -101,7 +102,7 @@ final class DraggedFiles implements AutoCloseable {
                 .orElse(List.of());
     }
 
-    /** Begins to write the files of the current drag, once. */
+    /** Starts writing the files of the current drag. Repeated calls have no effect. */
     void write() {
         if (current.isPresent() && !isWritten) {
             isWritten = true;

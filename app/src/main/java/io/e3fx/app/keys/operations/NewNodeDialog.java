@@ -39,7 +39,7 @@ public final class NewNodeDialog extends RequestDialog {
     public enum Kind {
         KEY("key", Icon.ADD_KEY),
         DIRECTORY("directory", Icon.ADD_DIRECTORY),
-        /** A key in a directory, whose name the cluster chooses. */
+        /** An in-order key: the cluster generates its name within a directory. */
         IN_ORDER("inOrder", Icon.ADD_KEY);
 
         private final String text;

@@ -376,7 +376,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 (transfer, progress) -> planner.plan(source, transfer, progress));
     }
 
-    /** The kind of a copy from one connection to another, or of their comparison. */
+    /** Returns the transfer kind for copying or comparing keys between the two sessions. */
     public static Transfer.Kind copyKind(KeyspaceSession from, KeyspaceSession to) {
         if (from.isSnapshot() || to.isSnapshot()) {
             return Transfer.Kind.FROM_SNAPSHOT;

@@ -25,7 +25,7 @@ import java.util.Set;
 /** Keys as files and directories as folders, held in memory until they are written. Not modified after {@link #read}. */
 public final class OutgoingFiles {
 
-    /** Small enough to be written during a drag. */
+    /** Keeps the data small enough to be written to disk during a drag. */
     static final Subtree.Bounds BOUNDS = new Subtree.Bounds(200, 4L * 1024 * 1024);
 
     private final Path folder;
@@ -111,7 +111,10 @@ public final class OutgoingFiles {
         }
     }
 
-    /** Two keys may get the same file name, and some file systems ignore case and Unicode normalization. */
+    /**
+     * Returns an unused file path. Two keys may map to the same file name, and some file systems ignore case and
+     * Unicode normalization.
+     */
     private Path free(Path parent, String name) {
         Path place = parent.resolve(name);
         while (!taken.add(

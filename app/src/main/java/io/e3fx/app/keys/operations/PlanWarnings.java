@@ -17,7 +17,7 @@ public final class PlanWarnings {
 
     private PlanWarnings() {}
 
-    /** Why there is no plan. */
+    /** Explains why planning failed. */
     public static String failure(EtcdException failure, PageContext context) {
         return failure instanceof TooLargeException tooLarge
                 ? context.texts().get("transfer.tooLarge", tooLarge.count())

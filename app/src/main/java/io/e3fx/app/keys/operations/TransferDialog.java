@@ -63,7 +63,7 @@ final class TransferDialog extends RequestDialog {
                     Optional.empty());
         }
 
-        /** Whether the destination is the new path itself rather than its directory. */
+        /** Whether the destination is the full new path, rather than a directory to put the keys in. */
         boolean isOne() {
             return sources.size() == 1 && activity != Activity.FILES;
         }

@@ -59,8 +59,8 @@ public final class PathNames {
     }
 
     /**
-     * The completions of a path, then the bookmarks and loaded keys that contain the text; at most {@link #MAX_NAMES}. Blocks.
-     * Only a path is looked up in the cluster.
+     * Returns at most {@link #MAX_NAMES} names: path completions first, then bookmarks and loaded keys that contain the
+     * text. Queries the cluster only if the text is a path. Blocks.
      */
     public List<String> matching(String typed, Key top, List<Key> bookmarks) {
         String wanted = typed.strip().toLowerCase(Locale.ROOT);
@@ -115,9 +115,9 @@ public final class PathNames {
                 var _ = keys.list(directory, found);
             }
         } catch (StopReadingException _) {
-            // The limit was reached.
+            // The listing was stopped at the limit.
         } catch (EtcdException _) {
-            // Completion is optional, so it offers the names that have arrived.
+            // Completion is best effort, so offer the names that have arrived so far.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

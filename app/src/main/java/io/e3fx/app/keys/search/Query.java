@@ -60,7 +60,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
     /** The maximum context before the match in an excerpt. */
     private static final int CHARACTERS_BEFORE = 30;
 
-    /** Whether values have to be read. Since etcd 3.7, a listing without them also lacks the leases. */
+    /** Whether values have to be read. Since etcd 3.7, a keys-only listing omits leases as well as values. */
     boolean wantsValues() {
         return wantsTime() || filter.minBytes() > 0 || (words.isPresent() && place != Place.NAMES);
     }
@@ -145,7 +145,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
         return switch (ByteKind.of(value)) {
             case TEXT, OTHER -> value.text();
             case ENCRYPTED -> ByteKind.summary(value).orElseThrow();
-            // Decoding is a guess, and may hide text that the bytes contain.
+            // Search the raw text too, because decoding without a schema is a guess and may hide text.
             case PROTOBUF -> ByteKind.readable(value) + value.text();
             case GZIP, KUBERNETES, KUBERNETES_JSON -> ByteKind.readable(value, node.modRevision());
         };

@@ -84,7 +84,8 @@ final class Search implements Scan.Sink {
     @Override
     public void entry(KeyNode entry) {
         if (openDirectory.isPresent()) {
-            // The tree shows prefixes as directories, so they are found too. The keys of each arrive together.
+            // The tree shows prefixes as directories, so the search matches prefixes too. Keys with the same prefix
+            // arrive consecutively.
             Key parent = entry.key().parent();
             Deque<KeyNode> entered = new ArrayDeque<>();
             for (Key above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {

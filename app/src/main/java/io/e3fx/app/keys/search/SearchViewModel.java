@@ -122,7 +122,7 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     /**
-     * Reads and shows the TTLs that events did not have; to be called about once a second.
+     * Reads and shows the TTLs that were missing from watch events. Call this about once a second.
      *
      * @param update runs an update of the hits
      */

@@ -13,10 +13,15 @@ import java.util.Set;
  */
 public record OpenTabs(List<Key> paths, Optional<Key> shown) {
 
-    /** Each tab costs a request when the cluster is reopened, and takes space in the strip. */
+    /**
+     * Limits the saved tabs, because each takes space in the strip and costs a request when the cluster is reopened.
+     */
     public static final int MAX_TABS = 20;
 
-    /** Paths are stored in the settings, which are read in full before the window appears. */
+    /**
+     * Limits the path length, because paths are stored in the settings, which are read in full before the window
+     * appears.
+     */
     public static final int MAX_PATH_BYTES = 1_000;
 
     public OpenTabs {

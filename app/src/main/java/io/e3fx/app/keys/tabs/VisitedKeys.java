@@ -19,7 +19,9 @@ record VisitedKeys(List<Key> keys, int position) {
         keys = List.copyOf(keys);
     }
 
-    /** Appends a key after the current one, and drops those that were ahead. Visiting the current key changes nothing. */
+    /**
+     * Appends a key after the current key and discards the forward history. Visiting the current key changes nothing.
+     */
     VisitedKeys visit(Key key) {
         if (position >= 0 && current().equals(key)) {
             return this;
@@ -33,7 +35,7 @@ record VisitedKeys(List<Key> keys, int position) {
         return position + steps >= 0 && position + steps < keys.size();
     }
 
-    /** Moves back for negative steps. Requires {@link #canMove}. */
+    /** Moves forward, or back if {@code steps} is negative. Requires {@link #canMove}. */
     VisitedKeys move(int steps) {
         return new VisitedKeys(keys, position + steps);
     }

@@ -55,7 +55,9 @@ public final class KeyTree {
             return entry.modRevision();
         }
 
-        /** One transaction can create a key and then a key below it, which turns its row into a directory. */
+        /**
+         * One transaction can create a key and then a key below it, which turns the first key's row into a directory.
+         */
         boolean supersedes(TreeEntry row) {
             boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
             return row.modRevision() < modRevision() || (row.modRevision() == modRevision() && becomesDirectory);

@@ -66,7 +66,7 @@ public final class KeyTreeViewModel {
     private final StringProperty filter = new SimpleStringProperty("");
     private final ExpandedDirectories expanded = new ExpandedDirectories();
 
-    /** The directories that were loaded before the last gap in the watch, and not since. */
+    /** The directories that have not been reloaded since the last gap in the watch. */
     private final Set<Key> outdated = new HashSet<>();
 
     private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
@@ -320,7 +320,7 @@ public final class KeyTreeViewModel {
         reloadAfterGap();
     }
 
-    /** Reports each failed read of keys, on the thread that sent it. */
+    /** Sets the listener for failed reads. The listener is called on the thread that sent the read. */
     public void onReadFailure(Consumer<EtcdException> listener) {
         source.onFailure(listener);
     }

@@ -13,9 +13,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * When leases expire, which neither a v3 listing nor a watch reports. Reads each lease once, and again when it should have
- * expired, because it may be kept alive. A token bucket bounds the request rate however fast leases change. Confined to the
- * FX thread.
+ * Caches lease expiration times, which v3 listings and watches do not report. Each lease is read once, and again at its
+ * expiration time in case it was renewed. A token bucket limits the request rate. Confined to the FX thread.
  */
 public final class LeaseExpirations {
 
@@ -76,7 +75,7 @@ public final class LeaseExpirations {
                 && (last == null || !now.isBefore(last.nextRead()));
     }
 
-    /** Starts to read the first few of these leases that are due. */
+    /** Starts reading the given leases that are due, a few at a time. */
     public void load(List<Long> leases) {
         for (long lease : leases) {
             if (inFlight.size() < MAX_IN_FLIGHT && isDue(lease)) {

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.client.Key;
 
 /**
- * Identifies a line of the tree while its content changes.
+ * The identity of a tree line, which is stable when the line's content changes.
  *
  * @param isPlaceholder whether the line is the placeholder for the children of the directory {@code key}
  */

@@ -25,7 +25,7 @@ final class Rereads {
     /** The limit on tracked hidden keys, each of which is polled every few seconds. */
     static final int MAX_HIDDEN_KEYS = 50;
 
-    /** A hidden directory with more children is reloaded only on request. */
+    /** A hidden directory with more children than this is reloaded only on request. */
     static final int MAX_HIDDEN_CHILDREN = 1000;
 
     /** The limit on overdue keys examined per tick. */
@@ -34,10 +34,13 @@ final class Rereads {
     /** The limit on concurrent reads of overdue keys. */
     static final int MAX_IN_FLIGHT = 16;
 
-    /** With more overdue keys in one directory, the directory is reloaded instead of each key. */
+    /** If a directory has more overdue keys than this, the whole directory is reloaded instead of each key. */
     static final int MAX_SINGLE_READS = 16;
 
-    /** Members remove expired keys twice a second, and their clocks differ slightly. */
+    /**
+     * The time after which an expired key counts as overdue. Members remove expired keys twice a second, and their
+     * clocks differ slightly.
+     */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final Duration HIDDEN_INTERVAL = Duration.ofSeconds(10);
@@ -137,7 +140,7 @@ final class Rereads {
         });
     }
 
-    /** Whether the key's expiration has changed. If so, it is polled without backoff when the new TTL elapses. */
+    /** Whether the key's expiration has changed. If so, the key is polled without backoff when its new TTL elapses. */
     private boolean isRenewed(Key key, Lookup result) {
         return result.node()
                 .filter(node -> !node.expiration().equals(tree.get().entry(key).flatMap(TreeEntry::expiration)))

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import javafx.util.Subscription;
 
 /**
- * Loads the value previews and TTLs of the visible rows, which v3 listings lack. They stay outside the tree, and a preview
- * belongs to one mod revision of its key, so a late response cannot replace what a watch has reported. Confined to the FX
+ * Loads the value previews and TTLs of the visible rows, because v3 listings omit them. Previews are cached outside the
+ * tree, by key and mod revision, so a late response cannot overwrite a newer value from the watch. Confined to the FX
  * thread.
  */
 public final class RowPreviews {
@@ -34,10 +34,13 @@ public final class RowPreviews {
      */
     public record Viewport(Supplier<Stream<TreeEntry>> visible, Runnable refresh) {}
 
-    /** etcd cannot truncate values or report their sizes. With one request in flight, this bounds the bytes. */
+    /**
+     * etcd cannot truncate values or report their sizes, so memory use is bounded by limiting the keys per request and
+     * sending one request at a time.
+     */
     static final int MAX_KEYS_PER_REQUEST = 16;
 
-    /** After large values, the next request asks for fewer keys, to get about this much. */
+    /** The target response size. After a response with large values, the next request asks for fewer keys. */
     private static final int TARGET_RESPONSE_BYTES = 2 << 20;
 
     private static final int MAX_CACHED = 5_000;
@@ -69,7 +72,7 @@ public final class RowPreviews {
      * Loads nothing until a viewport is added.
      *
      * @param afterPause runs an action on the FX thread after a short pause, which coalesces scrolling
-     * @param directoryFound receives a listed key whose value shows that it stands for a directory
+     * @param directoryFound receives each listed key that turns out to be a directory marker
      */
     RowPreviews(TreeSource access, Background background, Executor afterPause, Consumer<TreeEntry> directoryFound) {
         this.access = access;
@@ -99,7 +102,10 @@ public final class RowPreviews {
                 preview.orElse(entry).valuePreview(), lease, leases.of(lease).or(entry::expiration));
     }
 
-    /** Since etcd 3.7, a listing without values also lacks the leases. */
+    /**
+     * Returns the entry's lease ID. Since etcd 3.7, a keys-only listing omits the lease, so it may be known only once
+     * the value is loaded.
+     */
     private long lease(TreeEntry entry) {
         return entry.lease() != 0 ? entry.lease() : preview(entry).orElse(entry).lease();
     }
@@ -206,7 +212,10 @@ public final class RowPreviews {
         return new Batch(entries, largest);
     }
 
-    /** A key that was deleted or changed since its row was listed stays blank until its event arrives. */
+    /**
+     * Caches the loaded previews. If a key was changed or deleted after it was listed, its row stays blank until the
+     * watch event arrives.
+     */
     private void store(List<Version> wanted, Batch batch) {
         batchSize = Math.clamp(TARGET_RESPONSE_BYTES / batch.largestValueBytes(), 1, MAX_KEYS_PER_REQUEST);
         for (Version version : wanted) {
@@ -220,7 +229,7 @@ public final class RowPreviews {
         }
     }
 
-    /** Continues at once, unless the rows have moved meanwhile. */
+    /** Sends the next request immediately, unless the visible rows have changed in the meantime. */
     private void responded() {
         viewports.forEach(viewport -> viewport.refresh().run());
         if (versions(visible()).equals(versions(lastVisible))) {

@@ -18,7 +18,7 @@ import java.util.Set;
 public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount) {
 
     /**
-     * As many as a plan accepts, and few enough to select without a stall. For more, the user selects their directory.
+     * Matches the key limit of a plan, and keeps selecting fast. To act on more keys, the user selects their directory.
      */
     static final int MAX_KEYS = 10_000;
 

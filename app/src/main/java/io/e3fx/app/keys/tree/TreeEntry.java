@@ -48,7 +48,7 @@ public record TreeEntry(
         return new TreeEntry(key, true, "", false, Optional.empty(), 0, createRevision, createRevision);
     }
 
-    /** The directory that a marker stands for. */
+    /** Creates the directory entry that a directory marker key represents. */
     static TreeEntry marked(KeyNode marker) {
         return new TreeEntry(marker.key(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
     }

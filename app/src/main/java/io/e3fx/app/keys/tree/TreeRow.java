@@ -51,7 +51,7 @@ public sealed interface TreeRow {
         FILTERED_SO_FAR,
         /** Loading was cancelled. Activating the line retries. */
         CANCELLED,
-        /** There are more than {@link DirectoryLoads#MAX_CHILDREN}. */
+        /** The directory has more than {@link DirectoryLoads#MAX_CHILDREN} children. */
         TOO_MANY
     }
 }

@@ -59,7 +59,7 @@ final class TreeSelection {
                 .ifPresent(children -> selection.set(selection.get().allOf(children)));
     }
 
-    /** Selects a directory that was just collapsed if the cursor was inside it. */
+    /** Moves the selection to a newly collapsed directory if the cursor was inside that directory. */
     void closed(Key directory) {
         boolean isCursorBelow = selection
                 .get()

@@ -117,7 +117,8 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 if (panes.showsKeys()) {
                     undoOrRedoNext(direction);
                 } else {
-                    // On another page the user means a change made there, which is not in the journal.
+                    // Outside the Keys page, the user probably wants to undo a change that the journal does not record.
+                    // Show the journal instead of undoing an unrelated key change.
                     panes.open("changes");
                 }
             }

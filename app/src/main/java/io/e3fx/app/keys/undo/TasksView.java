@@ -71,7 +71,7 @@ public final class TasksView extends BorderPane implements AutoCloseable {
         setTop(bar);
         setCenter(new StackPane(split, empty));
         subscriptions.add(tasks.getSelectionModel().selectedItemProperty().subscribe(_ -> showReport()));
-        // Notified after the list's selection model, which keeps the selection on the same task.
+        // This listener runs after the list's selection model has updated the selection to stay on the same task.
         ListChangeListener<Task> listener = _ -> changed();
         model.tasks().addListener(listener);
         subscriptions.add(() -> model.tasks().removeListener(listener));

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
-/** The Experiments section, its commands, and a banner on the other pages while one runs. Confined to the FX thread. */
+/**
+ * The Experiments section and its commands. While an experiment runs, the other pages show a banner. Confined to the FX
+ * thread.
+ */
 public final class ExperimentsTool implements Tool {
 
     private static final String ID = "experiments";

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One run of an experiment so far. Immutable.
+ * The events and outcome of one experiment run. Immutable.
  *
- * @param outcome empty while it runs
+ * @param outcome empty while the experiment is running
  */
 public record Report(Experiment experiment, List<ExperimentEvent> events, Optional<Outcome> outcome) {
 

@@ -9,7 +9,7 @@ import java.util.List;
  */
 record LogBuffer(String text) {
 
-    /** Several thousand lines; a member's log itself has at most 4 MiB. */
+    /** Enough for several thousand lines. A member's log file is at most 4 MiB. */
     static final int MAX_CHARACTERS = 500_000;
 
     static final LogBuffer EMPTY = new LogBuffer("");

@@ -130,7 +130,7 @@ final class LogsView extends BorderPane implements AutoCloseable {
         isShowing = false;
     }
 
-    /** Stops following the log when the user moves the caret or selects text, so that it stays in place. */
+    /** Stops following the log when the user moves the caret or selects text, so that the text does not scroll away. */
     private void moved() {
         if (!isShowing) {
             model.followsProperty().set(false);

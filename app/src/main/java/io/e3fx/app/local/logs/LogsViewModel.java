@@ -71,7 +71,7 @@ public final class LogsViewModel implements AutoCloseable {
         }
     }
 
-    /** Shows and follows the log of this member, or of all. */
+    /** Shows and follows the given member's log, or all logs if the name is empty. */
     void select(Optional<String> name) {
         member.set(name);
         if (follows.get()) {
@@ -92,7 +92,7 @@ public final class LogsViewModel implements AutoCloseable {
         reading.cancel();
     }
 
-    /** Starts over, because a cancelled read may have lost lines. */
+    /** Reads the log from the start again, because a cancelled read may have lost lines. */
     private void read() {
         reading.cancel();
         if (isVisible && follows.get()) {

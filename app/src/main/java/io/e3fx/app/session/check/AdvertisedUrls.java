@@ -19,13 +19,14 @@ final class AdvertisedUrls {
 
     AdvertisedUrls(ConnectionSettings access, ClusterClient client) {
         this.entered = access.endpoints().getFirst();
-        // The check reads no keys, so detecting another cluster with the same IDs is left to the session.
+        // The connection check reads no keys, so it leaves it to the session to detect another cluster with the same
+        // IDs.
         this.locator = new MemberLocator(
                 access, new MemberPoller(client, access.scheduler())::poll, (_, _) -> TwinCheck.Verdict.PLAUSIBLE);
     }
 
     /**
-     * The members that do not respond, and advertise a URL that can be mapped.
+     * Returns the unresponsive members whose advertised URL could be mapped to another address.
      *
      * @param respondingId the ID of the member that has just responded at the entered address
      */

@@ -25,10 +25,11 @@ public final class ApiSearch {
     private ApiSearch() {}
 
     /**
-     * Finds v3, unless the cluster has no v3 API, or has v2 keys and no v3 keys. An API that rejects the user ranks between an
-     * empty one and one with keys. Blocks.
+     * Selects v2 if the cluster has no v3 API or has only v2 keys, and otherwise v3. An API that rejects the user is
+     * preferred over an empty API, but not over an API with keys. Blocks.
      *
-     * @return absent if v3 does not respond and v2 is not in use: the keys may be behind a proxy that blocks gRPC
+     * @return empty if v3 does not respond and v2 is not in use, because the keys may be behind a proxy that blocks
+     *     gRPC
      */
     public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
         Use v2 = use(access.with(ApiVersion.V2), true);
@@ -49,7 +50,8 @@ public final class ApiSearch {
             return Use.EMPTY;
         } catch (RejectedException rejected) {
             if (rejected.is(Reason.NOT_FOUND)) {
-                // A mistyped v2 directory is reported if v2 is in use, instead of opening an empty v3 prefix.
+                // If v2 is in use, select it so that a mistyped start directory is reported, instead of opening an
+                // empty v3 prefix.
                 boolean isInUse = access.api() == ApiVersion.V2
                         && !access.start().isRoot()
                         && use(access.startingAt(Key.ROOT), true) != Use.EMPTY;
@@ -57,7 +59,7 @@ public final class ApiSearch {
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
-            // Without a quorum, a v3 login or listing fails although the API is there.
+            // Without a quorum, a v3 login or listing fails even though the API is enabled.
             return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }

@@ -130,7 +130,7 @@ public final class ConnectionCheck {
         return result;
     }
 
-    /** Whether etcd responds at this address; if so, the steps that concern the whole cluster are done too. */
+    /** Returns whether etcd responds at the current address. If it does, also runs the cluster-wide steps. */
     private boolean checkAddress() throws InterruptedException {
         Optional<String> address = resolve();
         if (address.isEmpty() || !connect(address.get()) || !handshake()) {
@@ -213,7 +213,9 @@ public final class ConnectionCheck {
         }
     }
 
-    /** For a port that serves only gRPC. The version is empty if only root may read it. */
+    /**
+     * Reads the version over gRPC, for a port that serves nothing else. The version is empty if only root may read it.
+     */
     private Optional<String> grpcVersion() throws InterruptedException {
         try (V3Client client = Clients.v3(List.of(endpoint), access.options().withLimits(limits()))) {
             return Optional.of(client.maintenance().status(endpoint).version());
@@ -261,7 +263,7 @@ public final class ConnectionCheck {
 
     private boolean keys(V2Client client, String version) throws InterruptedException {
         begin();
-        // Every etcd since 3.0 serves v3, so its failure is the one to explain.
+        // If no API is detected, diagnose v3, because every etcd since 3.0 should serve it.
         ApiVersion api = ApiSearch.of(responding()).orElse(version.startsWith("2.") ? ApiVersion.V2 : ApiVersion.V3);
         result = result.with(api);
         return switch (api) {
@@ -289,7 +291,8 @@ public final class ConnectionCheck {
 
     private ConnectionFinding v3Finding(EtcdException failure, String version) {
 
-        // A login needs a quorum, so there is no data to offer to a user with a password.
+        // Logging in requires a quorum, so a member's local data can be offered only on a connection without a
+        // password.
         if (failure.is(Reason.NO_QUORUM) && access.credentials().isEmpty()) {
             return new ConnectionFinding.NoQuorum();
         }
@@ -357,7 +360,7 @@ public final class ConnectionCheck {
             List<ConnectionFinding.UnreachableMember> elsewhere =
                     new AdvertisedUrls(found, client).elsewhere(members, respondingId);
             String count = (members.size() - elsewhere.size()) + "/" + members.size();
-            // A member that is down at an address that the user entered needs no mapping.
+            // Suggest no mapping for a member whose address the user entered: that member is simply down.
             if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
                 passed(CheckStep.MEMBERS, count);
             } else {

@@ -55,10 +55,10 @@ public sealed interface ConnectionFinding {
     /** etcd responds to HTTP/1, but not to gRPC, as behind a proxy without HTTP/2. */
     record NoGrpc(String version) implements ConnectionFinding {}
 
-    /** All of several addresses failed. Holds the finding for each, in order. */
+    /** Several addresses were tried and all failed. Holds the finding for each address, in order. */
     record NoAddress(Map<Endpoint, ConnectionFinding> findings) implements ConnectionFinding {}
 
-    /** Members respond without a quorum, so only their own data can be read. */
+    /** The members respond but have no quorum, so only each member's local data can be read. */
     record NoQuorum() implements ConnectionFinding {}
 
     /** The cluster requires a login, or denies access to its member list. */

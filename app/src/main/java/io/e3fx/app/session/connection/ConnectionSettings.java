@@ -260,7 +260,10 @@ public record ConnectionSettings(
         return sshHost().map(host -> " (ssh " + host + ")").orElse("");
     }
 
-    /** Equal for connections that share a tab: the same endpoints, SSH host, user, start, separator and permission to write. */
+    /**
+     * Returns a value that is equal for connections that share a tab: those with the same endpoints, SSH host, user,
+     * start directory, separator and write permission.
+     */
     public Object identity() {
         return List.of(
                 endpoints,

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Whether a connection may change anything at all. Keys are also subject to the {@code KubernetesGuard}. Thread-safe. */
 public final class ConnectionWriteRule implements WriteRule {
-    /** Whether writes are allowed, and why not. */
+    /** Whether writes are allowed and, if not, why. */
     public enum State {
         ALLOWED,
         /** The user has asked for a read-only connection. */

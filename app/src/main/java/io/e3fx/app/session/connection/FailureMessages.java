@@ -48,7 +48,10 @@ public final class FailureMessages implements Function<EtcdException, String> {
         };
     }
 
-    /** The client treats gRPC's UNAVAILABLE like a member that is down, but some members say why they are unavailable. */
+    /**
+     * Describes an unreachable cluster. The client treats gRPC UNAVAILABLE as a member being down, but the details may
+     * give a more specific reason.
+     */
     private String unreachable(String details) {
         if (details.contains(FailureText.NO_HTTP2)) {
             return texts.get("problem.noHttp2");

@@ -8,7 +8,7 @@ import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import java.util.Optional;
 
-/** Reads a directory as far as its first child. */
+/** A listing that stops at the directory's first child. */
 public final class FirstChild extends RuntimeException implements Listing {
     private static final long serialVersionUID = 1;
 

@@ -12,7 +12,7 @@ public final class Format1 {
     /** A byte that is not valid UTF-8 is stored as an unpaired surrogate, U+DC00 plus the byte. */
     private static final Pattern BYTE = Pattern.compile("[\uDC80-\uDCFF]");
 
-    /** Follows each part of a path that is not in the key. */
+    /** In a stored path, this mark follows each part that does not belong to the actual key. */
     private static final String MARK = "\u2060";
 
     /** A variation selector at the start of a path selects one of {@link Key#SEPARATORS}. */

@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Classifies the hosts of URLs by their text. Resolves no name, because behind an SSH tunnel the far machine does that. */
+/**
+ * Classifies URL hosts by their text. It never resolves names, because with an SSH tunnel they are resolved on the SSH
+ * host.
+ */
 public final class Hosts {
 
     private static final Set<String> LOCALHOST = Set.of("localhost", "localhost.localdomain", "ip6-localhost");

@@ -75,7 +75,7 @@ enum NextStep {
                 .orElse(error.is(EtcdException.Reason.COMPACTED) ? NEWER_REVISION : READ_LOG);
     }
 
-    /** The step with the longest phrase that the message contains. */
+    /** Returns the step whose phrase occurs in the message. If several match, the longest phrase wins. */
     static Optional<NextStep> of(String message) {
         String lower = message.toLowerCase(Locale.ROOT);
         return Stream.of(values())

@@ -15,7 +15,10 @@ public final class Polling {
 
     private Polling() {}
 
-    /** Runs one round, and turns a bug into a failure, so that the caller schedules the next one. */
+    /**
+     * Runs one poll. An unexpected exception is converted to an {@link EtcdException}, so that the caller still
+     * schedules the next poll.
+     */
     public static <T> T read(Retries.Call<T> round) throws EtcdException, InterruptedException {
         try {
             return round.call();
@@ -50,7 +53,10 @@ public final class Polling {
         }
     }
 
-    /** Logs the exception, unless the work was cancelled: its clients are closed then. */
+    /**
+     * Logs the exception, unless the work was cancelled. Exceptions are expected after cancellation, because the
+     * clients are closed.
+     */
     public static EtcdException report(RuntimeException defect) {
         Thread thread = Thread.currentThread();
         if (!thread.isInterrupted()) {

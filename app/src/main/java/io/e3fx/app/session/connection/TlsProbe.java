@@ -74,7 +74,9 @@ public final class TlsProbe {
         }
     }
 
-    /** The validity of a server's certificate, even of an expired one; absent if no handshake succeeds. */
+    /**
+     * Returns the validity period of the server's certificate, even if it has expired; empty if no handshake succeeds.
+     */
     public Optional<Validity> validity(Endpoint endpoint) {
         try {
 
@@ -199,7 +201,7 @@ public final class TlsProbe {
         try {
             int _ = socket.getInputStream().read();
         } catch (SocketTimeoutException _) {
-            // The server waits for a request, as it should.
+            // No rejection arrived: the server is waiting for a request.
         }
     }
 

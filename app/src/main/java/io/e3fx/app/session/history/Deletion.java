@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The keys that one revision deleted. Their values can be read at the revision before. Immutable.
+ * The keys that one revision deleted. Their values can be read at the previous revision. Immutable.
  *
  * @param keys in ascending order; at least one
- * @param omittedCount how many more keys it deleted that a filter or a limit excludes
+ * @param omittedCount the number of deleted keys that a filter or a limit excluded from {@code keys}
  */
 public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
 
@@ -30,7 +30,7 @@ public record Deletion(long revision, List<DeletedKey> keys, int omittedCount) {
         }
     }
 
-    /** The bytes that all keys begin with, without a partial UTF-8 character at the end. */
+    /** Returns the longest common prefix of the keys that does not split a UTF-8 character. */
     public Bytes commonPrefix() {
         Bytes first = keys.getFirst().key().bytes();
         byte[] bytes = first.toArray();

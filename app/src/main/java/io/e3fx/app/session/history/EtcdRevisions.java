@@ -32,7 +32,10 @@ public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys)
         return keys.apply(client.at(revision));
     }
 
-    /** A binary search, because the error of a range request does not name the compacted revision. */
+    /**
+     * Finds the oldest readable revision by binary search, because a range request's error does not include the
+     * compacted revision.
+     */
     private long oldest(long compacted, long current) throws EtcdException, InterruptedException {
         long low = compacted;
         long high = current;

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The history of keys in the cluster's newest {@code maxRevisions}. Each method blocks until it has read them or is
- * interrupted. Thread-safe.
+ * Reads key history from the cluster's most recent {@code maxRevisions} revisions. Methods block and are cancelled by
+ * interruption. Thread-safe.
  */
 public final class PastKeys {
 
@@ -85,7 +85,7 @@ public final class PastKeys {
         return newest.found(coverage);
     }
 
-    /** All changes of a key or directory, each with the value before it. */
+    /** Returns all changes to a key or directory, each with the previous value. */
     public Changes changes(Watch place, long maxRevisions) throws EtcdException, InterruptedException {
         Newest<Map.Entry<Long, Key>> newest = new Newest<>();
         return newest.found(history.past(

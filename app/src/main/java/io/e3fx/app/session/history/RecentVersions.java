@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The newest versions of a v3 key. Each older one costs one point read at an earlier revision; a watch from the past, as in
- * {@link PastKeys}, would have etcd scan all revisions since. Immutable.
+ * The newest versions of a v3 key. Each older version is fetched by one point read. A historical watch, as in {@link
+ * PastKeys}, would make etcd scan every later revision. Immutable.
  *
  * @param versions newest first, without gaps
- * @param end why there are no more
+ * @param end why no older version is listed
  */
 public record RecentVersions(List<KeyNode> versions, End end) {
 
@@ -44,8 +44,8 @@ public record RecentVersions(List<KeyNode> versions, End end) {
     }
 
     /**
-     * Updates the history with the key's current version. Starts over unless that is the newest known version or its
-     * direct successor.
+     * Adds the key's current version. Discards the known history unless that version is the newest known version or
+     * directly follows it.
      */
     public RecentVersions then(KeyNode current) {
         KeyNode newest = versions.getFirst();

@@ -99,7 +99,10 @@ public final class ClusterMaintenance {
         /** The space is reclaimed, but this member still exceeds its quota, so no alarm was disarmed. */
         record OverQuota(String member, long bytes, long quotaBytes) implements Outcome {}
 
-        /** The space is reclaimed and NOSPACE is disarmed; without a known quota, it may come back with the next write. */
+        /**
+         * The space was reclaimed and NOSPACE was disarmed. If the quota is unknown, the next write may raise the alarm
+         * again.
+         */
         record Disarmed(boolean isQuotaKnown) implements Outcome {}
     }
 
@@ -243,7 +246,7 @@ public final class ClusterMaintenance {
         }
     }
 
-    /** Members that are up have an address. */
+    /** Returns the member's endpoint, which is always known for a member that is up. */
     static Endpoint endpoint(ObservedMember member) {
         return new Endpoint(member.clientUrl().orElseThrow());
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the members for every maintenance operation. A learner rejects these requests, and a member without a leader
- * responds with old data, so both are skipped like those that do not respond. Immutable.
+ * Selects the members for maintenance operations. It skips unresponsive members, learners (which reject maintenance
+ * requests), and members without a leader (which return stale data). Immutable.
  */
 public record MaintenanceMembers(ObservedCluster cluster) {
 
@@ -36,7 +36,7 @@ public record MaintenanceMembers(ObservedCluster cluster) {
                 .toList();
     }
 
-    /** The members that can take over from the leader; none without a leader that responds. */
+    /** The members that leadership can be transferred to; empty if no leader responds. */
     public List<ObservedMember> leaderCandidates() {
         Optional<ObservedMember> leader = cluster.leader();
         return ready().stream()
@@ -45,7 +45,8 @@ public record MaintenanceMembers(ObservedCluster cluster) {
     }
 
     /**
-     * The members to try for a snapshot, best first. Without quorum these are all voters that respond, by their revision.
+     * The members to request a snapshot from, best first. Without a quorum, returns all responding voters, highest
+     * revision first.
      */
     public List<ObservedMember> snapshotSources(boolean hasQuorum) {
         if (hasQuorum && !ready().isEmpty()) {

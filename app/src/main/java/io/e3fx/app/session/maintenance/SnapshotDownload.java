@@ -24,7 +24,10 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The steps of {@link ClusterMaintenance#snapshot}. etcd sends a member's own database, however old it is. */
+/**
+ * Implements {@link ClusterMaintenance#snapshot}. An etcd member sends its local database even if that database is
+ * stale.
+ */
 record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
 
     Outcome run(MaintenanceMembers members) throws EtcdException, IOException, InterruptedException {
@@ -52,7 +55,10 @@ record SnapshotDownload(Maintenance maintenance, Path file, Monitor monitor) {
         return result;
     }
 
-    /** Absent if the cluster serves no linearizable read, which is when a backup is needed most. */
+    /**
+     * Returns the cluster's revision, or empty if linearizable reads fail. That is not an error, because a cluster in
+     * this state needs a backup most.
+     */
     private OptionalLong clusterRevision() throws RejectedException, InterruptedException {
         try {
             return maintenance.revision();

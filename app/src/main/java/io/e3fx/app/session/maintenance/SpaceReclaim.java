@@ -23,12 +23,13 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
     ClusterMaintenance.Outcome run(ObservedCluster cluster, long revision, List<Defragmented> done)
             throws EtcdException, InterruptedException {
         MaintenanceMembers members = new MaintenanceMembers(cluster);
-        // Defragmenting blocks a member, which may cost the quorum while another voter is missing.
+        // Defragmentation blocks a member, so the cluster could lose quorum if another voter is already unavailable.
         List<ObservedMember> missing = members.missingVoters();
         if (!missing.isEmpty()) {
             return new ClusterMaintenance.Outcome.Unreachable(missing);
         }
-        // Compaction is irreversible, and useless to a user who may not defragment.
+        // Check the permission first: compaction is irreversible, and pointless if the user may not defragment
+        // afterwards.
         maintenance.requireRoot();
         List<ObservedMember> voters = members.ready();
         for (int i = 0; i < voters.size() && !monitor.isCancelled(); i++) {
@@ -51,7 +52,10 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
                 member.name(), before, maintenance.status(endpoint(member)).bytes());
     }
 
-    /** The first call compacts the cluster; each further one waits until its member has caught up with that. */
+    /**
+     * The first call compacts the whole cluster. Later calls only wait until the given member has finished that
+     * compaction.
+     */
     private void compact(ObservedMember member, long revision) throws EtcdException, InterruptedException {
         try {
             maintenance.compactPhysically(endpoint(member), revision);

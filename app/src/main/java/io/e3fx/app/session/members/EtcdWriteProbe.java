@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Probes over the v3 API, whichever keyspace the session shows: both share one Raft log. Connects on first use. */
+/**
+ * Sends write probes through the v3 API even for a v2 session, because both APIs share one Raft log. Connects on first
+ * use.
+ */
 public final class EtcdWriteProbe implements WriteProbe, AutoCloseable {
 
     private final ClientOptions options;

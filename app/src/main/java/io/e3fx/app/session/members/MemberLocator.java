@@ -37,7 +37,7 @@ public final class MemberLocator {
 
     private static final int MAX_URLS_PER_MEMBER = 8;
 
-    /** A gRPC proxy lists itself with this ID, and responds with that of a member behind it. */
+    /** A gRPC proxy uses this ID in the member list, but its responses carry the ID of a backend member. */
     private static final String PROXY_ID = "0";
 
     /**
@@ -64,7 +64,7 @@ public final class MemberLocator {
     private final FanOut.Poll<Endpoint, Optional<Response>> prober;
     private final TwinCheck twins;
 
-    /** The member that responded last at each entered address. */
+    /** The member that most recently responded at each user-entered address. */
     private final Map<Endpoint, Member> anchors = new HashMap<>();
 
     /** Entered addresses at which several members have responded, such as that of a load balancer. */
@@ -93,7 +93,7 @@ public final class MemberLocator {
         Optional<Endpoint> reference = Stream.concat(access.endpoints().stream(), responses.keySet().stream())
                 .filter(trusted -> round.at(trusted).isPresent())
                 .findFirst();
-        // Until an entered address responds, it is unknown which member it belongs to.
+        // The member behind a user-entered address is unknown until that address has responded.
         if (reference.isPresent() || !anchors.isEmpty()) {
             List<Endpoint> untried = members.stream()
                     .map(member -> new Candidates(member, candidates(member, members)))
@@ -115,8 +115,8 @@ public final class MemberLocator {
     }
 
     /**
-     * Returns the addresses that may be probed now. Each must first pass the twin check, unless an entered address is
-     * also an advertised one.
+     * Returns the addresses that may be probed now. Each must first pass the {@link TwinCheck}, unless the user entered
+     * an address that a member also advertises.
      */
     private Stream<Endpoint> admit(List<Endpoint> addresses, Optional<Endpoint> reference) throws InterruptedException {
         if (access.endpoints().stream().anyMatch(this::isAdvertised)) {
@@ -192,7 +192,8 @@ public final class MemberLocator {
 
     private Location locate(Candidates candidates, Round round) {
         Member member = candidates.member();
-        // The next request to a shared address may reach another member, so it is the last resort.
+        // Use a shared address, such as a load balancer, only as a last resort: the next request may reach a different
+        // member.
         Optional<Endpoint> found = candidates.find(round).or(() -> new Candidates(member, entered(member)).find(round));
         Optional<Endpoint> address = found.or(() -> Stream.concat(lastAddress(member), access.endpoints().stream())
                 .filter(candidates.addresses()::contains)
@@ -266,7 +267,7 @@ public final class MemberLocator {
                         .map(_ -> url);
     }
 
-    /** Whether an entered address leads to the member's machine, with its ports unchanged. */
+    /** Whether the user-entered address reaches the member's machine without port remapping. */
     private boolean isOnMachineOf(Member member, Endpoint entered) {
         Member anchor = anchors.get(entered);
         return anchor != null
@@ -292,7 +293,7 @@ public final class MemberLocator {
                 .map(url -> Hosts.isRelative(url.host()) ? "localhost" : url.host());
     }
 
-    /** The scheme and port of a URL on the host of an address. */
+    /** Combines the host of {@code address} with the scheme and port of {@code url}. */
     private static Endpoint onHostOf(Endpoint address, Endpoint url) {
         return Endpoint.parse(url.uri().getScheme() + "://" + address.host() + ":" + url.port());
     }

@@ -141,7 +141,7 @@ public final class MemberPollLoop implements Runnable {
         } catch (EtcdException failure) {
             listFailure = Optional.of(failure);
             if (failure.needsLogin()) {
-                // Nothing can be learned about the members, so they are not shown as down.
+                // The state of the members is unknown, so clear the list instead of showing them as down.
                 known = List.of();
                 isDenied = true;
             }
@@ -160,7 +160,7 @@ public final class MemberPollLoop implements Runnable {
         return view;
     }
 
-    /** Covers the entered addresses, and the discovered addresses of members that the cluster still lists. */
+    /** Returns the state at each user-entered address, and at each discovered address of a current member. */
     private Map<Endpoint, ObservedState> observedStates(ObservedCluster view, Round round) {
         Map<Endpoint, ObservedState> observedStates = new LinkedHashMap<>();
         Stream.concat(
@@ -176,7 +176,10 @@ public final class MemberPollLoop implements Runnable {
         return observedStates;
     }
 
-    /** Several entered addresses may lead to one member, and one may lead to a member that is not listed. */
+    /**
+     * Several user-entered addresses may reach the same member, and an address may reach a member that is not in the
+     * member list.
+     */
     private static ObservedState observedState(Endpoint address, Response response, ObservedCluster view) {
         return view.at(address)
                 .or(() -> view.members().stream()
@@ -210,7 +213,10 @@ public final class MemberPollLoop implements Runnable {
                 new MemberRoute(location.route(), member.clientUrls(), MemberRoute.Report.NONE));
     }
 
-    /** A response with the member's indexes. A member that has reported its status is up even if this read fails. */
+    /**
+     * Reads the member's indexes and adds them to the response. A member that has reported its status counts as up even
+     * if this read fails.
+     */
     private Response withIndexes(Endpoint address, Response response) throws InterruptedException {
         if (watch.isSuspended()) {
             return response;

@@ -17,14 +17,14 @@ import java.util.Optional;
 public interface MemberReads {
 
     /**
-     * A key as one member has it.
+     * One member's copy of a key.
      *
      * @param node absent if the member has no such key
      * @param storeRevision the member's revision at the time of the read
      */
     record Replica(Optional<KeyNode> node, long storeRevision) {}
 
-    /** Blocks. */
+    /** Reads the key from the given member. Blocks. */
     Replica read(Endpoint member, Key key) throws EtcdException, InterruptedException;
 
     /** Reads through the connections of this client. */

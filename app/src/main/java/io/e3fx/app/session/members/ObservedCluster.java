@@ -34,14 +34,14 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
         return MemberPoller.leader(members);
     }
 
-    /** The {@link #leader}, or else the member that its followers name although it cannot be reached from here. */
+    /** Returns the {@link #leader} or, if the app cannot reach it, the member that the followers report as leader. */
     public Optional<ObservedMember> reportedLeader() {
         return leader().or(() -> members.stream()
                 .filter(member -> member.route().report() == MemberRoute.Report.LEADER)
                 .findFirst());
     }
 
-    /** Whether a member may be running although it does not respond here. */
+    /** Whether any member is unreachable from this computer but may still be running. */
     public boolean hasUnreachable() {
         return members.stream().anyMatch(member -> member.observedState() == ObservedState.UNREACHABLE);
     }
@@ -81,7 +81,10 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                 members.stream().filter(member -> member.observedState().isUp()).count();
     }
 
-    /** By how many Raft entries a member trails the one that is furthest ahead; absent if its index is unknown. */
+    /**
+     * Returns the number of Raft entries by which the member lags behind the most advanced member; empty if its index
+     * is unknown.
+     */
     public OptionalLong lag(ObservedMember member) {
         return member.raftIndex().stream()
                 .map(own -> Math.max(0, raftIndex().orElse(own) - own))
@@ -107,7 +110,10 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
         return connected > 0 && connected + unreachable > voters().size() / 2;
     }
 
-    /** Marks members that are known to be partitioned: without a leader, their responses alone do not show it. */
+    /**
+     * Marks the named members as partitioned. When the cluster has no leader, a partition cannot be inferred from the
+     * members' responses.
+     */
     public ObservedCluster withPartitioned(Set<String> names) {
         return new ObservedCluster(
                 members.stream()

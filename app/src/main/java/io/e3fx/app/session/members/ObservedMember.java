@@ -95,12 +95,12 @@ public record ObservedMember(
         return observedState == ObservedState.LEADER;
     }
 
-    /** The allocated size of its database, which counts towards the quota. */
+    /** The allocated size of the member's database, which counts towards the quota. */
     public OptionalLong dbSizeBytes() {
         return status.stream().mapToLong(Maintenance.Status::bytes).findFirst();
     }
 
-    /** The part of its database that holds data. */
+    /** The number of bytes in use in the member's database. */
     public OptionalLong dbSizeInUseBytes() {
         return status.stream().mapToLong(Maintenance.Status::bytesInUse).findFirst();
     }

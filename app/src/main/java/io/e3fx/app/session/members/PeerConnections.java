@@ -29,7 +29,7 @@ final class PeerConnections {
         Optional<String> read(Endpoint member) throws InterruptedException;
     }
 
-    /** A member that responds. */
+    /** A responding member, whose metrics show which of its peers are connected. */
     record Witness(Endpoint address, boolean isLeader) {}
 
     private record Query(Witness witness, Set<String> silentIds) {}
@@ -70,7 +70,10 @@ final class PeerConnections {
         return connected;
     }
 
-    /** etcd has a gauge for each peer that was ever connected. An e3fx leader counts the responses to its heartbeats. */
+    /**
+     * Parses the connected peers from the metrics. etcd exposes a gauge for each peer that has ever connected; an e3fx
+     * leader exposes a count of heartbeat responses.
+     */
     private Optional<Set<String>> connected(String text, Witness witness) {
         Map<String, Double> active = samples(ACTIVE_PEERS, text);
         if (!active.isEmpty()) {

@@ -17,13 +17,15 @@ public interface TwinCheck {
         PLAUSIBLE
     }
 
-    /** Blocks. */
+    /** Checks whether the two addresses belong to different clusters. Blocks. */
     Verdict check(Endpoint entered, Endpoint advertised) throws InterruptedException;
 
     /**
-     * In one cluster, consecutive linearizable reads never return a lower revision.
+     * Creates a check that compares revisions: within one cluster, consecutive linearizable reads never return a lower
+     * revision.
      *
-     * @param client must not track the cluster's identity, or a twin's higher revision would look like a rollback of the cluster
+     * @param client must not track the cluster's identity, or a twin's higher revision would look like a rollback of
+     *     the cluster
      */
     static TwinCheck of(ClusterClient client) {
         return (entered, advertised) -> {
@@ -39,7 +41,7 @@ public interface TwinCheck {
                 boolean isOrdered = isOrdered(before, there) && isOrdered(there, after);
                 return !isOrdered && there.clusterId().equals(before.clusterId()) ? Verdict.TWIN : Verdict.PLAUSIBLE;
             } catch (EtcdException _) {
-                // A learner, or a member without a quorum, serves no linearizable read.
+                // The check is impossible: learners and members without a quorum do not serve linearizable reads.
                 return Verdict.PLAUSIBLE;
             }
         };

@@ -32,7 +32,7 @@ final class UnresponsiveMembers {
         this.clock = clock;
     }
 
-    /** May block. */
+    /** Classifies the unresponsive members. May block. */
     List<ObservedMember> describe(List<Location> silent, ObservedCluster responding, Round round)
             throws InterruptedException {
         Optional<ObservedMember> witness = responding
@@ -66,7 +66,10 @@ final class UnresponsiveMembers {
         return views;
     }
 
-    /** A follower reports a dead leader until its election timeout, so a closed connection takes precedence. */
+    /**
+     * A follower keeps reporting a dead leader until its election timeout, so a closed peer connection overrides that
+     * report.
+     */
     private static Report report(Member member, Optional<String> leaderId, Optional<Set<String>> connected) {
         if (connected.filter(ids -> !ids.contains(member.id())).isPresent()) {
             return Report.DISCONNECTED;
@@ -84,9 +87,9 @@ final class UnresponsiveMembers {
         boolean wasProbed = location.address().isPresent() || location.route() == MemberRoute.Kind.ADVERTISED;
         boolean isDown = switch (report) {
             case LEADER, CONNECTED -> false;
-            // A witness without a leader may be the one that is cut off.
+            // If the reporting member has no leader, it may itself be the partitioned member.
             case DISCONNECTED -> isWitnessConnected || wasProbed;
-            // No response at an address that has never worked is no evidence that the member is down.
+            // Silence shows that a member is down only if its address has worked before.
             case NONE -> location.address().isPresent();
         };
         return isDown ? ObservedState.DOWN : ObservedState.UNREACHABLE;

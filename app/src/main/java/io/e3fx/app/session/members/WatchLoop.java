@@ -23,9 +23,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a directory with all below it: waits for a member with a quorum, and resumes there where the last watch ended. A
- * gap that cannot be filled becomes {@link WatchUpdate.Reload}. After rejected credentials it waits for {@link #restart()},
- * and after a rollback of the cluster it ends. Runs on its own thread; the other methods are thread-safe.
+ * Watches a directory recursively. After a disconnect, waits for a member with a quorum and resumes from the last
+ * revision seen. If the missed events are unavailable, reports {@link WatchUpdate.Reload}. The loop pauses until {@link
+ * #restart()} if the credentials are rejected, and exits if the cluster is rolled back. Runs on its own thread; the
+ * other methods are thread-safe.
  */
 public final class WatchLoop implements Runnable, AutoCloseable {
 
@@ -46,10 +47,16 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private long nextIndex;
     private boolean wasOpen;
 
-    /** Whether no member could be reached since the last watch: the cluster may have been restored meanwhile. */
+    /**
+     * Whether all members were unreachable at some point since the last watch. If so, the cluster may have been
+     * restored from a snapshot.
+     */
     private boolean wasDown;
 
-    /** The stream that has caught up, and whether it has fallen behind again. Guarded by this. */
+    /**
+     * The stream that has caught up; {@code isBehind} is set if it falls behind again. Both fields are guarded by
+     * {@code this}.
+     */
     private @Nullable WatchStream caughtUp;
 
     private boolean isBehind;
@@ -191,7 +198,10 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         }
     }
 
-    /** Resumes where the last watch ended; if that is not possible, starts now with a reload. */
+    /**
+     * Resumes the watch where the previous one ended. If that is impossible, requests a reload and watches from the
+     * current revision.
+     */
     private EtcdException watch(Reply<?> confirmed) throws EtcdException, InterruptedException {
         ClusterClient member = client.via(confirmed.endpoint());
         long newestIndex = confirmed.etcdIndex().orElse(0);

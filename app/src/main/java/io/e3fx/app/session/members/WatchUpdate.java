@@ -18,7 +18,7 @@ public sealed interface WatchUpdate {
     /** One change of the keyspace. */
     record Changed(Event event) implements WatchUpdate {}
 
-    /** The watch is open again and delivers what it has missed; {@link Live} follows when that is complete. */
+    /** The watch has reopened and is delivering missed events. {@link Live} follows when it has caught up. */
     record CatchingUp(Endpoint endpoint) implements WatchUpdate {}
 
     /** All changes up to this index were delivered, and later ones arrive as they happen. */

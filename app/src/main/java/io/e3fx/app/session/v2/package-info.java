@@ -1,4 +1,4 @@
-/** What the error codes of the v2 API mean to a user. */
+/** User-facing messages for v2 error codes. */
 @NullMarked
 package io.e3fx.app.session.v2;
 

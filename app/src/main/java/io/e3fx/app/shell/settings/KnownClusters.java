@@ -47,8 +47,8 @@ public record KnownClusters(
     }
 
     /**
-     * More clusters than a user is likely to return to. Beyond that, the tabs of the least recently used one are
-     * dropped.
+     * The number of clusters whose tabs are remembered, more than a user is likely to return to. The least recently
+     * used cluster is evicted first.
      */
     static final int MAX_CLUSTERS = 20;
 

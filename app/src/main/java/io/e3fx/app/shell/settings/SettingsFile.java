@@ -55,7 +55,10 @@ public final class SettingsFile {
         }
     }
 
-    /** The file, if it has a newer format. It is then read as far as possible, and never replaced or renamed. */
+    /**
+     * Returns the settings file if it has a newer format than this release supports. Such a file is read as far as
+     * possible, but never replaced or renamed.
+     */
     public synchronized Optional<Path> newerFile() {
         try {
             return SettingsJson.isNewer(UserFiles.text(file)) ? Optional.of(file) : Optional.empty();

@@ -91,14 +91,14 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         return access(shown());
     }
 
-    /** The pages that exist, the shown one first. */
+    /** The pages created so far, with the displayed page first. */
     public List<Workspace> all() {
         return Stream.concat(Stream.of(shown()), pages.values().stream())
                 .distinct()
                 .toList();
     }
 
-    /** Whether the cluster serves the API that is not shown. */
+    /** Whether the cluster also serves the other API version. */
     public boolean hasOther() {
         return counts.get().serves(access().api().other());
     }
@@ -120,7 +120,10 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         shown.set(page);
     }
 
-    /** Replaces the shown page by one with this connection. The other page stays, since each API has its own users. */
+    /**
+     * Replaces the displayed page with a new page that uses the given connection. The other API's page is unaffected,
+     * because each API has its own users.
+     */
     public void renew(ConnectionSettings access) {
         Workspace old = shown();
         pages.remove(access(old).api());
@@ -167,7 +170,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         }
     }
 
-    /** A tab may have been left on v2 before the cluster disabled that API. */
+    /** Switches to v3 if the tab was last used with v2 and the cluster has since disabled that API. */
     private void leaveDisabledV2() {
         ConnectionStatus status = shown().cluster().statusProperty().get();
         boolean isDisabled = status.endpoint().isEmpty()

@@ -268,7 +268,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 guard.observe(event.node());
             } else if (update instanceof WatchUpdate.Reload) {
                 guard.forgetSample();
-                // After a failure, the next write takes the sample.
+                // Sample the keyspace in advance. If this fails, the next write samples it again.
                 var _ = background.request(
                         () -> {
                             guard.check(List.of(), List.of());

@@ -11,9 +11,9 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /**
- * Handles the two failures that retrying cannot fix. For rejected credentials it opens the sign-in dialog, once per failure.
- * After a rollback it replaces the page, so that no revision of the old history survives in the tree or the undo journal.
- * Both wait until no dialog is open. Confined to the FX thread.
+ * Handles the two failures that retrying cannot fix. Rejected credentials open the sign-in dialog, once per failure. A
+ * cluster rollback replaces the page, so that the tree and the undo journal hold no revisions from the old history.
+ * Both actions are deferred while a dialog is open. Confined to the FX thread.
  */
 final class ConnectionRecovery {
 
@@ -26,7 +26,7 @@ final class ConnectionRecovery {
         this.replacePage = replacePage;
     }
 
-    /** Call it regularly, and only while the page is visible. */
+    /** Starts a recovery if the status requires one. Call this periodically, but only while the page is visible. */
     void check(ConnectionStatus status) {
         hasPrompted &= !status.isConnected();
         if (status.isConnected() || isDialogOpen()) {

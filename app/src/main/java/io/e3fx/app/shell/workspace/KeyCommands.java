@@ -141,7 +141,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         });
     }
 
-    /** Opens the key that was typed. If there is none, it opens one that differs only in quotes or in a leading slash. */
+    /** Opens the typed key. If it does not exist, opens a key whose name differs only by quotes or a leading slash. */
     void find(String typed) {
         ConnectionSettings connection = cluster.session().access();
         Key parsed = connection.path(typed);
@@ -174,7 +174,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                     return Optional.of(key);
                 }
             } catch (EtcdException _) {
-                // The user may be allowed to read only another spelling.
+                // Try the next spelling of the key, which the user may have permission to read.
             }
         }
         return Optional.empty();

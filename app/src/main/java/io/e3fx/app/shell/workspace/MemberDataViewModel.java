@@ -14,8 +14,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * Shows a member's own data in the tree and the editor until the cluster has a quorum again. Only these two are switched, so
- * every other feature keeps reading linearizably. Confined to the FX thread.
+ * Shows one member's local data in the tree and the editor until the cluster regains quorum. All other features keep
+ * using linearizable reads. Confined to the FX thread.
  */
 final class MemberDataViewModel {
 
@@ -30,7 +30,7 @@ final class MemberDataViewModel {
         this.failed = failed;
     }
 
-    /** The data on display; absent while the page shows what the cluster has confirmed. */
+    /** The member data being displayed; empty while the page shows data that a quorum has confirmed. */
     ReadOnlyObjectProperty<Optional<MemberData>> shownProperty() {
         return shown.getReadOnlyProperty();
     }
@@ -41,7 +41,7 @@ final class MemberDataViewModel {
                 && cluster.session().memberData().isPresent();
     }
 
-    /** Switches to the newest data that a member has. */
+    /** Switches to the local data of the most up-to-date member. */
     void show() {
         cluster.session()
                 .memberData()
@@ -55,8 +55,8 @@ final class MemberDataViewModel {
     }
 
     /**
-     * Follows the connection. A page that has never been connected switches at once. Any other page waits for the user,
-     * because its cached keys may be newer than the member's.
+     * Observes the connection status. Without a quorum, a page that has never connected switches to member data
+     * immediately. Other pages switch only on request, because their cached keys may be newer than the member's.
      */
     Subscription follow() {
         return cluster.statusProperty().subscribe(this::accept).and(reads::cancel);

@@ -38,7 +38,7 @@ public final class MenuItems {
         this(texts, new SimpleObjectProperty<>(table), table::run);
     }
 
-    /** An item without an accelerator: only one item in a window may register it. */
+    /** Creates an item without an accelerator, because only one item per window may register a given accelerator. */
     public MenuItem item(AppCommand command) {
         MenuItem item = command.isToggle() ? checkItem(command) : plainItem(command);
         item.setText(texts.get(command.text()));
@@ -76,7 +76,7 @@ public final class MenuItems {
                 .toList());
     }
 
-    /** The items of all groups that have any, with separators between the groups. */
+    /** Concatenates the non-empty groups, with separators between them. */
     public static List<MenuItem> separated(List<List<MenuItem>> groups) {
         List<MenuItem> all = new ArrayList<>();
         for (List<MenuItem> group : groups) {

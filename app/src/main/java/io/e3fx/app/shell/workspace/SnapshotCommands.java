@@ -7,7 +7,7 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
 import java.util.Set;
 
-/** The commands of a cluster's page that a snapshot does not have. */
+/** The page commands that are unavailable for a snapshot. */
 final class SnapshotCommands {
 
     /** The commands that modify keys. */

@@ -33,13 +33,13 @@ final class StaleBanner {
     private final Button showMemberData;
 
     /**
-     * A banner that is hidden.
+     * Creates the banner, initially hidden.
      *
-     * @param tunnel the connection's SSH tunnel, whose failure is the cause to show
-     * @param startLocal starts the cluster if it was stopped here
-     * @param memberData is offered without a quorum
-     * @param reconnect takes up the connection again
-     * @param showOther shows the cluster that answers in the place of this one
+     * @param tunnel the connection's SSH tunnel; if it fails, that failure is shown as the cause
+     * @param startLocal starts a stopped local cluster
+     * @param memberData offers a member's local data when there is no quorum
+     * @param reconnect retries the connection
+     * @param showOther opens the different cluster that now responds at the same address
      * @param signIn asks for a user name and password
      * @param refresh reloads the directories
      */

@@ -108,14 +108,14 @@ public final class Tools {
             return new Kind(commands, create.andThen(Optional::of));
         }
 
-        /** A tool that a snapshot does not have. */
+        /** Declares a tool that is available for clusters but not for snapshots. */
         static Kind ofCluster(List<AppCommand> commands, BiFunction<Page, ClusterViewModel, Tool> create) {
             return new Kind(
                     commands,
                     (page, of) -> of.session().isSnapshot() ? Optional.empty() : Optional.of(create.apply(page, of)));
         }
 
-        /** A tool that exists only where the session has this capability. */
+        /** Declares a tool that is available only if the session has the given capability. */
         static <C> Kind needing(
                 Function<KeyspaceSession, Optional<C>> capability, List<AppCommand> commands, Factory<C> factory) {
             return new Kind(

@@ -116,7 +116,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.control().addEventHandler(KeyEvent.KEY_TYPED, this::typed);
     }
 
-    /** An empty keyspace points to the other one if that has keys. */
+    /** If this keyspace is empty and the other API's keyspace has keys, the placeholder says so. */
     private void explainEmpty(KeyCounts counts) {
         Optional<KeyCount> other = counts.of(api.other())
                 .filter(count -> count.keys() > 0 || count.precision() == KeyCount.Precision.AT_LEAST);

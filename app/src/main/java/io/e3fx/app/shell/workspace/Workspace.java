@@ -107,7 +107,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
-        // A member serves its data without a quorum, but a login or a lookup of roles needs one.
+        // A member can serve its local data without a quorum, but logging in and looking up roles require a quorum.
         memberData = new MemberDataViewModel(
                 cluster,
                 context.background(),
@@ -188,7 +188,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster;
     }
 
-    /** The member's own data that the page shows for lack of a quorum. */
+    /** The member's local data that the page shows while there is no quorum. */
     public Optional<MemberData> memberData() {
         return memberData.shownProperty().get();
     }

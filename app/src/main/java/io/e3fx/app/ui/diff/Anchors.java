@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the lines on which two long values are aligned: those that occur exactly once in each ("patience diff"). */
+/**
+ * Finds anchor lines for aligning two long values: lines that occur exactly once in each value, as in patience diff.
+ */
 final class Anchors {
 
     private static final int NONE = -1;

@@ -24,7 +24,10 @@ public record MergeText(String text, List<ConflictRange> places) {
             return new ConflictRange(conflict, from + by, to + by, resolution);
         }
 
-        /** An edit that spans several conflicts is assigned to the first of them. */
+        /**
+         * Clips this range to start no earlier than {@code previousEnd}, so that an edit spanning several conflicts
+         * belongs to the first.
+         */
         private ConflictRange notBefore(int previousEnd) {
             int start = Math.max(from, previousEnd);
             return new ConflictRange(conflict, start, Math.max(to, start), resolution);

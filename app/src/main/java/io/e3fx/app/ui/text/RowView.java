@@ -45,7 +45,7 @@ final class RowView extends Pane {
         getChildren().addAll(found, selection, current, number, flow);
     }
 
-    /** Returns the number of runs that must be laid out to show this content. */
+    /** Returns the number of text runs that must be laid out to show this content. */
     int work(RowContent next) {
         return content.filter(next::equals).isPresent() ? 0 : next.runs().size();
     }

@@ -13,7 +13,7 @@ import java.util.regex.PatternSyntaxException;
  */
 public final class TimedPattern {
 
-    /** As long as a user will wait. Well-behaved expressions take milliseconds per megabyte. */
+    /** About as long as a user is willing to wait. Well-behaved expressions take milliseconds per megabyte. */
     public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Whether matching is case-sensitive. */

@@ -29,7 +29,7 @@ enum Display {
     /** A protobuf message by field numbers. */
     PROTOBUF;
 
-    /** The encoding in which this mode edits raw bytes, if it does. */
+    /** The encoding in which this mode edits raw bytes; empty for modes that do not edit bytes. */
     Optional<ByteEncoding> encoding() {
         return switch (this) {
             case HEX -> Optional.of(ByteEncoding.HEX);

@@ -97,12 +97,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         goToBar.prompt();
     }
 
-    /** Pretty-prints the draft while editing, and otherwise only the displayed text. */
+    /** Pretty-prints the draft. If the value is not being edited, changes only how it is displayed. */
     public void prettyPrint() {
         model.prettyPrint();
     }
 
-    /** Minifies the draft while editing, and otherwise only the displayed text. */
+    /** Minifies the draft. If the value is not being edited, changes only how it is displayed. */
     public void minify() {
         model.minify();
     }

@@ -154,7 +154,7 @@ final class ValueViewModel implements AutoCloseable {
         if (isChanged && (isEditable || kind != ByteKind.TEXT)) {
             Display natural = Display.of(kind, isEditable);
             if (natural == Display.OBJECT) {
-                // The stored form of a Secret must not stay on screen while it is decoded.
+                // Switch the display now, so that a Secret's raw bytes do not stay visible while it is being decoded.
                 state.set(state.get().shown(natural, state.get().charset()));
                 showText("", Spans.none(), false);
             }
@@ -195,12 +195,12 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Pretty-prints the value if it is editable, and otherwise only the displayed text. */
+    /** Pretty-prints the value. If the value is read-only, changes only how it is displayed. */
     void prettyPrint() {
         reformat(Display.FORMATTED);
     }
 
-    /** Minifies the value if it is editable, and otherwise only the displayed text. */
+    /** Minifies the value. If the value is read-only, changes only how it is displayed. */
     void minify() {
         reformat(Display.MINIFIED);
     }
@@ -323,7 +323,7 @@ final class ValueViewModel implements AutoCloseable {
 
     private void updateEditable() {
         Display display = state.get().display();
-        // Typing into the text of binary data would replace its invalid bytes.
+        // Editing binary data as text would corrupt the bytes that are not valid UTF-8.
         boolean isLossless = display.encoding().isPresent() || value.get().isText();
         state.set(state.get().editable(mayType && display.isEditable() && isLossless));
     }

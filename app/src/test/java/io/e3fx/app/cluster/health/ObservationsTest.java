@@ -208,7 +208,7 @@ class ObservationsTest {
                 new MemberRoute(route, List.of(URI.create("http://localhost:2379")), report));
     }
 
-    /** Also checks that each finding has a title and a remedy. */
+    /** Returns the findings for one poll, and checks that each has a title and a remedy. */
     private List<Finding> poll(ObservedMember... members) {
         now = now.plusSeconds(1);
         ObservedCluster cluster = new ObservedCluster(List.of(members), Optional.empty());

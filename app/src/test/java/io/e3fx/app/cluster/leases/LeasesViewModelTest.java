@@ -114,7 +114,8 @@ class LeasesViewModelTest {
     private void work() {
         while (!work.isEmpty()) {
             work.remove().run();
-            // A task that its own callback cancels interrupts this thread. An executor clears that too.
+            // A task that is cancelled by its own callback interrupts this thread. Clear the flag, as an executor
+            // would.
             var _ = Thread.interrupted();
         }
     }

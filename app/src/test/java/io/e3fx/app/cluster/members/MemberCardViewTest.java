@@ -42,7 +42,7 @@ class MemberCardViewTest {
     }
 
     @Test
-    void stopAndKillButtonsDoNotTakeStartButtonPositionOrFocus(FxRobot robot) {
+    void stopAndKillNeverInheritPositionOrFocusOfStartButton(FxRobot robot) {
         robot.interact(() -> {
             show(new ProcessState.Stopped());
             card.lookup("#start-etcd1").requestFocus();

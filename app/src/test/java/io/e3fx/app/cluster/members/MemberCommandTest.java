@@ -20,7 +20,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void offersStartLogWipeAndRemoveForStoppedMember() {
+    void stoppedMemberOffersStartLogWipeAndRemoveCommands() {
         assertThat(MemberCommand.possible(
                         Optional.of(new ProcessState.Failed(OptionalInt.of(1), List.of())), ObservedState.DOWN))
                 .containsExactly(MemberCommand.START, MemberCommand.LOG, MemberCommand.WIPE, MemberCommand.REMOVE);

@@ -29,7 +29,7 @@ class HistoryTest {
     private String idSuffix = "";
 
     @Test
-    void listsFailoverOnceAndNothingForFirstPoll() {
+    void listsFailoverOnceAndNoEventsForFirstPoll() {
         assertThat(poll(0, 2, 1, LEADER, FOLLOWER, FOLLOWER)).isFalse();
         assertThat(poll(1_000, 2, 1, DOWN, LEADERLESS, FOLLOWER)).isTrue();
         assertThat(poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER)).isTrue();
@@ -124,7 +124,7 @@ class HistoryTest {
     }
 
     @Test
-    void gapHasMeasuredBounds() {
+    void reportsLowerAndUpperBoundOfWriteGap() {
         acknowledge(0);
         send(250, 1_750);
         assertThat(events()).containsExactly("No writes for at least 1.2 s");

@@ -14,7 +14,7 @@ public final class Samples {
 
     private Samples() {}
 
-    /** A message from pairs of a field number and a string, a number or a message. */
+    /** Builds a message from pairs of field number and value. A value is a string, a number or a message. */
     public static ByteString message(Object... pairs) {
         ByteString message = ByteString.EMPTY;
         for (int i = 0; i < pairs.length; i += 2) {
@@ -39,7 +39,10 @@ public final class Samples {
                         message(1, message(1, apiVersion, 2, kind), 2, fields).toByteArray()));
     }
 
-    /** A Secret with a user, this password, and a copy of it in the annotation of {@code kubectl apply}. */
+    /**
+     * Builds a Secret with a user name and the given password. The password also appears in the {@code kubectl apply}
+     * annotation.
+     */
     public static Bytes secret(String password) {
         ByteString applied = message(1, "kubectl.kubernetes.io/last-applied-configuration", 2, password);
         return object(

@@ -31,7 +31,7 @@ class DragExitDetectorTest {
     }
 
     @Test
-    void reenteringWindowCancelsDeparture() {
+    void dragThatReentersWindowDoesNotCountAsOutside() {
         departure.exited(BESIDE);
         departure.over(INSIDE);
         assertThat(leavesWithin(Duration.ofMinutes(1))).isFalse();

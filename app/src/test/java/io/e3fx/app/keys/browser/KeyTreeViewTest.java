@@ -104,7 +104,7 @@ class KeyTreeViewTest {
         assertThat(view.control().lines().size()).isEqualTo(2 + MANY + 1000);
     }
 
-    /** Unlike elapsed time, this does not grow with the load on the machine. */
+    /** Returns the FX thread's CPU time, which unlike elapsed time does not grow with the machine's load. */
     private static Duration fxCpuTime() {
         return Duration.ofNanos(FxExtension.onFx(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
     }

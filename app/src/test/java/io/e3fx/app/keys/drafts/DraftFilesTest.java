@@ -54,7 +54,7 @@ class DraftFilesTest {
 
     @ParameterizedTest
     @CsvSource({"format-1/all-fields/drafts, 1", "format-2/drafts, 9"})
-    void recordedDraftsLoseNoFieldAndKeepTheirFiles(
+    void loadsRecordedDraftsWithoutLosingFieldsOrFiles(
             String recording, int count, @TempDir Path recorded, @TempDir Path saved) throws Exception {
         RecordedFiles.copy(recording, recorded);
         List<Path> originals;

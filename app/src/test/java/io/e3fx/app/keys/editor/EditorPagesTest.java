@@ -45,7 +45,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void showsTheirChangeOnlyDuringAConflict() {
+    void showsServerDiffOnlyDuringConflict() {
         edit("/k", "mine");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
         pages.showTheirChange();
@@ -55,7 +55,7 @@ class EditorPagesTest {
     }
 
     @Test
-    void savesMergedValueOverTheirs() {
+    void savingMergedValueOverwritesServerValue() {
         edit("/k", "a\nb\nmine\n", "a\nb\nc\n");
         editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\nb\nc\n"))));
         pages.merge();

@@ -151,7 +151,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void warnsBeforeOverwritingLostBytes() {
+    void warnsBeforeSavingValueThatLostNonUtf8Bytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "a\uFFFD");
         editor.select(Optional.of(Key.of("/k")));
@@ -180,7 +180,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void warnsBeforeRecreatingKeyWithLostBytes() {
+    void warnsBeforeRecreatingKeyThatLostNonUtf8Bytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "old");
         editor.select(Optional.of(Key.of("/k")));
@@ -205,7 +205,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void openKeyFollowsWatchAndIsShownWithoutLoading() {
+    void keyInOpenTabIsUpdatedByWatchAndShownWithoutReloading() {
         keys.put("/k", "old");
         keys.put("/other", "x");
         editor.select(Optional.of(Key.of("/k")));
@@ -270,7 +270,7 @@ class EditorViewModelTest {
 
     @ParameterizedTest
     @EnumSource
-    void conflictKeepsTtlOfOtherVersion(ApiVersion api) {
+    void takingServerValueAfterConflictKeepsItsTtl(ApiVersion api) {
         keys.use(api);
         draft("/k");
         keys.put("/k", "theirs", Duration.ofSeconds(60));
@@ -281,7 +281,7 @@ class EditorViewModelTest {
     }
 
     @Test
-    void v2SaveNamesFirstMissingDirectory() {
+    void v2SaveErrorReportsFirstMissingDirectory() {
         keys.use(ApiVersion.V2);
         draft("/d/k");
         keys.deleteTree("/d");

@@ -168,7 +168,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void attributesOwnChange(FxRobot robot) {
+    void labelsChangeFromThisAppAsModifiedByYou(FxRobot robot) {
         edit(robot, "green", "red");
         own.note(keys.put("/k", "blue"), "with a request");
         robot.interact(model::reload);
@@ -179,7 +179,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void attributesChangeOnceItsAuthorIsKnown(FxRobot robot) {
+    void updatesBannerOnceAuthorOfChangeIsKnown(FxRobot robot) {
         edit(robot, "green", "red");
         Event event = keys.put("/k", "blue");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(event))));
@@ -189,7 +189,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void attributesConflictWithOwnChange(FxRobot robot) {
+    void reportsThatConflictWasCausedByThisApp(FxRobot robot) {
         edit(robot, "green", "red");
         own.note(keys.put("/k", "blue"), "in an import");
         robot.clickOn("#save");
@@ -197,7 +197,7 @@ class EditorViewTest implements EditorActions {
     }
 
     @Test
-    void attributesOwnDeleteOfParentDirectory(FxRobot robot) {
+    void reportsThatThisAppDeletedParentDirectory(FxRobot robot) {
         keys.use(ApiVersion.V2);
         keys.put("/d/k", "green");
         robot.interact(() -> {

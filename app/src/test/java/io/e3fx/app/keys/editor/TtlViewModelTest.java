@@ -56,7 +56,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void quietChangeSendsNoValue() {
+    void silentTtlRefreshDoesNotResendValue() {
         keys.use(ApiVersion.V2);
         KeyNode node = show("/k", new Ttl.Seconds(60));
         kit.clock().advance(Duration.ofSeconds(20));
@@ -75,7 +75,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void directoryTtlIsNotGuarded() {
+    void setsDirectoryTtlWithoutCompareAndSwap() {
         keys.use(ApiVersion.V2);
         keys.mkdir("/d");
         model.show(keys.node("/d").orElseThrow());
@@ -117,7 +117,7 @@ class TtlViewModelTest {
     }
 
     @Test
-    void doesNotResendValueWithLostBytes() {
+    void doesNotResendValueThatLostNonUtf8Bytes() {
         keys.use(ApiVersion.V2);
         keys.put("/k", "\uFFFD");
         model.show(keys.node("/k").orElseThrow());

@@ -49,7 +49,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void reloadsHistoryAfterGap() {
+    void reloadsHistoryAfterWatchGap() {
         EventsViewModel model = withHistory();
         model.watchedProperty().set(true);
         history.add(set("/missed", 7));

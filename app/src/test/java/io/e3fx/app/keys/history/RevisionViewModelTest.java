@@ -37,7 +37,7 @@ class RevisionViewModelTest {
             new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);
 
-    /** Revisions 2 to 4. */
+    /** Creates revisions 2 to 4. */
     @BeforeEach
     void addRevisions() {
         keys.putAll(Map.of("/d/a", "first", "/e/b", "1"));
@@ -46,7 +46,7 @@ class RevisionViewModelTest {
     }
 
     @Test
-    void keepsSelectionAndExpansionAcrossRevisionWithoutThoseKeys() {
+    void selectionAndExpansionSurviveRevisionInWhichKeysAreMissing() {
         open(0);
         assertThat(model.stateProperty().get().revision()).isEqualTo(4);
         assertThat(value()).isEqualTo("third");

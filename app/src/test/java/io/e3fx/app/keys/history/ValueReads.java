@@ -12,7 +12,7 @@ final class ValueReads {
 
     private ValueReads() {}
 
-    /** Each batch of keys with this prefix since the last call, as {@code size@revision}. */
+    /** Returns the batch reads under this prefix since the last call, each formatted as {@code size@revision}. */
     static List<String> take(Traffic traffic, String prefix) {
         return traffic.takeRequests().stream()
                 .map(ValueReads::ranges)

@@ -57,7 +57,7 @@ class DifferencesViewModelTest {
     }
 
     @Test
-    void forgetDiscardsDifferences() {
+    void resetDiscardsDifferences() {
         there.put("/new", "1");
         runComparison();
         model.reset();

@@ -138,7 +138,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void writesKeysOnceAfterFailover() {
+    void exportsNoDuplicatesWhenListingRestartsAfterFailover() {
         keys.use(ApiVersion.V2);
         keys.put("/app/a", "1");
         KeyAccess listingTwice = new UnsupportedKeys() {

@@ -52,7 +52,7 @@ class QueryTest {
     }
 
     @Test
-    void nameMatchExcludesDescendants() {
+    void matchingDirectoryNameDoesNotMatchKeysBelowIt() {
         Query config = words("CONFIG", Place.NAMES);
         assertThat(config.hit(directory("/app/config"))).isPresent();
         assertThat(config.hit(key("/app/config/url", "config"))).isEmpty();

@@ -50,7 +50,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void subtreeShowsAndReadsNothingOutside() {
+    void subtreeViewNeitherShowsNorReadsKeysOutsideItsRoot() {
         keys.put("/app/d/a", "1");
         keys.put("/other", "2");
         KeyTreeViewModel app = treeOf("/app");
@@ -102,7 +102,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void gapReloadsDirectoriesAndKeepsExpansionAndSelection() {
+    void watchGapReloadsDirectoriesAndKeepsExpansionAndSelection() {
         keys.put("/d/e/a", "1");
         model.reveal(Key.of("/d/e/a"));
         keys.takeReads();
@@ -115,7 +115,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void becomesCurrentAfterGapOnlyWhenAllDirectoriesAreReloaded() {
+    void treeIsNotCurrentAfterWatchGapUntilAllDirectoriesAreReloaded() {
         keys.put("/d/a", "1");
         model.open(Key.ROOT);
         model.open(Key.of("/d"));
@@ -145,7 +145,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void gapDuringReadRestartsIt() {
+    void watchGapRestartsReadInProgress() {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/a", "1");
@@ -160,7 +160,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void gapDuringFirstReadOfSubdirectoryRestartsIt() {
+    void watchGapRestartsFirstReadOfSubdirectory() {
         Deque<Runnable> responses = new ArrayDeque<>();
         KeyTreeViewModel slow = slowModel(responses);
         keys.put("/d/a", "1");
@@ -280,7 +280,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void rereadsOverdueKeyWithoutEvent() {
+    void rereadsKeyIfItsTtlElapsesWithoutExpiryEvent() {
         keys.use(ApiVersion.V2);
         Duration ttl = Duration.ofSeconds(5);
         Instant end = kit.clock().instant().plus(ttl);
@@ -303,7 +303,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void rereadsRefreshedKeyWheneverOverdue() {
+    void rereadsSilentlyRefreshedKeyEachTimeItsTtlElapses() {
         keys.use(ApiVersion.V2);
         keys.write(Write.put(Key.of("/kept"), Bytes.of("v"), new Ttl.Seconds(5)));
         model.open(Key.ROOT);
@@ -320,7 +320,7 @@ class KeyTreeViewModelTest {
     }
 
     @Test
-    void silentChangeDoesNotHideEarlierEvents() {
+    void changeWithoutWatchEventDoesNotSuppressEarlierEvents() {
         keys.use(ApiVersion.V2);
         keys.put("/a", "1");
         model.open(Key.ROOT);

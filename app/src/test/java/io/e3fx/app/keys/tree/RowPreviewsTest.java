@@ -52,7 +52,7 @@ class RowPreviewsTest {
     }
 
     @Test
-    void loadsScreenOnceWithThreeRequestsPlusOnePerLease() {
+    void loadsVisibleRowsOnceWithThreeRequestsPlusOnePerLease() {
         show(listed(0, i -> i % 3));
         settle();
         assertThat(shown()).allMatch(row -> row.valuePreview().equals("of " + row.key()));
@@ -169,7 +169,7 @@ class RowPreviewsTest {
 
     /** etcd 3.7 omits the lease from a keys-only range. */
     @Test
-    void takesTheLeaseFromTheValueIfTheListingOmitsIt() {
+    void loadsLeaseIdWithPreviewIfListingOmitsLease() {
         stored = key -> node(key, Optional.of("v"), LISTED, 7);
         show(listed(0, _ -> 0).subList(0, 1));
         settle();

@@ -68,7 +68,7 @@ class ChangesViewTest implements ChangesView.Actions {
     }
 
     @Test
-    void undoUsesSelectionAfterLaterChanges(FxRobot robot) {
+    void undoAppliesToSelectedEntryEvenAfterNewerChanges(FxRobot robot) {
         change(robot, 3);
         robot.interact(() -> table(robot).getSelectionModel().select(1));
         change(robot, 1);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class FailureMessagesTest {
 
-    /** A later sentence that begins with an instruction. */
+    /** Matches a follow-up sentence that begins with an instruction to the user. */
     private static final Pattern NEXT_STEP = Pattern.compile(
             "\\. (Check|Connect|Correct|Create|Delete|Enter|Give|Grant|Promote|Reconnect|Refresh|Replace|Retry|Select|Send|Sign in|Split|Start|Use|Wait|Write)\\b");
 

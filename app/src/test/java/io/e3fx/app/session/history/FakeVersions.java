@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Keys whose version n was written at revision 10 n, and a record of the reads. */
+/** A fake history in which version {@code n} of each key was written at revision {@code 10 * n}. Records all reads. */
 public final class FakeVersions implements PastRevisions {
 
     private final List<String> reads = new CopyOnWriteArrayList<>();

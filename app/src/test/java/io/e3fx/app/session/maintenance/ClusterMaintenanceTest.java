@@ -52,7 +52,7 @@ class ClusterMaintenanceTest {
     }
 
     @Test
-    void reclaimKeepsTheAlarmOverQuotaOrWhenCancelled() throws Exception {
+    void reclaimLeavesAlarmActiveIfStillOverQuotaOrCancelled() throws Exception {
         members.quotaBytes = OptionalLong.of(500_000);
         members.alarms = List.of(new Alarm("1", Alarm.Kind.NOSPACE));
 
@@ -142,7 +142,7 @@ class ClusterMaintenanceTest {
     }
 
     @Test
-    void snapshotWithoutQuorumComesFromTheNewestVoterAndIsMarked(@TempDir Path folder) throws Exception {
+    void snapshotWithoutQuorumUsesMostCurrentVoterAndIsMarkedPossiblyStale(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("a.db");
         members.revision = OptionalLong.empty();
         members.revisions.put(2, 19L);

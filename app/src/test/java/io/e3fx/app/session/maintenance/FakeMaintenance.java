@@ -41,7 +41,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     /** The cluster's revision; absent without quorum. */
     public OptionalLong revision = OptionalLong.of(22);
 
-    /** The revisions of the members' databases by port; 22 for the others. */
+    /** The database revision of each member, by port. Members without an entry are at revision 22. */
     public final Map<Integer, Long> revisions = new HashMap<>();
 
     /** The ports of the members that serve no linearizable read. */

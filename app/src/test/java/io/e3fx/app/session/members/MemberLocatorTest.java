@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The network is a map from addresses to the IDs that respond there; a twin is a second address with the same ID. */
+/**
+ * Simulates the network as a map from each address to the member ID that responds there. A twin cluster is simulated by
+ * a second address with the same ID.
+ */
 class MemberLocatorTest {
 
     private final Map<String, String> servers = new ConcurrentHashMap<>();
@@ -37,7 +40,8 @@ class MemberLocatorTest {
         "127.0.0.2:2379, localhost:2379, localhost:2379",
         "remote:2379, 172.17.0.2:2379, 172.17.0.2:2379"
     })
-    void neverProbesAdvertisedUrlOfEnteredMember(String entered, String advertised, String twin) throws Exception {
+    void neverProbesAdvertisedUrlIfUserEnteredMembersAddress(String entered, String advertised, String twin)
+            throws Exception {
         servers.put(twin, "a");
         List<Member> members = List.of(member("a", "localhost", advertised));
         MemberLocator locator = locator(entered);
@@ -55,7 +59,8 @@ class MemberLocatorTest {
 
     @ParameterizedTest
     @CsvSource({
-        // entered, advertised by a, advertised by b, peer host of a, of b, where b responds, whether that is used
+        // Columns: entered address, a's advertised URL, b's advertised URL, a's peer host, b's peer host, the address
+        // at which b responds, and whether the locator uses that address.
         "127.0.0.1:1, 127.0.0.1:1, 127.0.0.1:2, 127.0.0.1, 127.0.0.1, 127.0.0.1:2, true",
         "localhost:1, 127.0.0.1:1, 127.0.0.1:2, localhost, 127.0.0.1, 127.0.0.1:2, true",
         "127.0.0.1:1, 0.0.0.0:1, localhost:2, 127.0.0.1, 127.0.0.1, localhost:2, true",
@@ -69,7 +74,7 @@ class MemberLocatorTest {
         "127.0.0.1:1, localhost:1, localhost:2, a, b, localhost:2, false",
         "127.0.0.1:1, 0.0.0.0:1, 0.0.0.0:1, a, b, 127.0.0.1:2, false"
     })
-    void usesALoopbackOrWildcardUrlOnlyOnTheSameMachineAndPorts(
+    void usesLoopbackOrWildcardUrlOnlyOnSameMachineWithoutPortMapping(
             String entered, String a, String b, String peerA, String peerB, String server, boolean isUsed)
             throws Exception {
         servers.putAll(Map.of(entered, "a", server, "b"));
@@ -84,7 +89,7 @@ class MemberLocatorTest {
     }
 
     @Test
-    void keepsDiscoveredMembersWhenTheEnteredOneIsRemoved() throws Exception {
+    void keepsDiscoveredMembersWhenMemberAtEnteredAddressIsRemoved() throws Exception {
         servers.putAll(Map.of("127.0.0.1:1", "a", "127.0.0.1:2", "b"));
         Member b = member("b", "127.0.0.1", "127.0.0.1:2");
         MemberLocator locator = locator("127.0.0.1:1");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The order in which events, responses and a restore reach the client must not hide a rollback, nor fake one. */
+/** Rollback detection must be correct in whichever order events, responses and a restore reach the client. */
 class RollbackDetectionTest {
 
     private static final Write PUT = Write.put(Key.of("/k"), Bytes.of("v"), Ttl.NONE);

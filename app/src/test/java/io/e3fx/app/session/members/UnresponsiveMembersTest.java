@@ -69,7 +69,7 @@ class UnresponsiveMembersTest {
     }
 
     @Test
-    void leaderlessPeerDoesNotMarkUnprobedMemberDown() throws Exception {
+    void reportFromLeaderlessPeerDoesNotMarkUnprobedMemberDown() throws Exception {
         metrics = DISCONNECTED;
         assertThat(poll(LEADERLESS, "").observedState()).isEqualTo(DOWN);
 

@@ -27,7 +27,7 @@ class WatchLoopIT {
     private final BlockingQueue<WatchUpdate> updates = new LinkedBlockingQueue<>();
 
     @Test
-    void keyspaceWatchIsNotLiveWhileBehindAnyMember(@TempDir Path folder) throws Exception {
+    void watchIsNotReportedLiveWhileItLagsBehindAMember(@TempDir Path folder) throws Exception {
         assumeTrue(OneMember.isEtcdInstalled(), "the real etcd is not installed (Debian: etcd-server)");
         try (OneMember member = OneMember.ofEtcdWithoutV2(folder).awaitServing();
                 V3Client client = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());

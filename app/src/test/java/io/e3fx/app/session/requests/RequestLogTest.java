@@ -69,7 +69,7 @@ class RequestLogTest {
     }
 
     @Test
-    void ringKeepsNewestAndPollsDoNotEvictActions() {
+    void ringKeepsNewestRequestsAndPollsDoNotEvictUserActions() {
         RequestRing ring = new RequestRing();
         ring.addAll(List.of(request(LoggedRequest.Origin.ACTION, 0, "first")));
         for (int i = 1; i <= RequestRing.MAX_POLLS + 5; i++) {

@@ -82,13 +82,14 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"format-1/all-fields", "format-2"})
-    void recordedSettingsAndConnectionsLoseNoField(String recording, @TempDir Path recorded) throws Exception {
+    void loadsRecordedSettingsAndConnectionsWithoutLosingFields(String recording, @TempDir Path recorded)
+            throws Exception {
         RecordedFiles.copy(recording, recorded);
         Path json = recorded.resolve("settings.json");
         Map<String, Object> expected =
                 new HashMap<>(JsonObject.parse(Files.readString(json)).fields());
         expected.remove("version");
-        // Whether the member cards were folded, which is no longer a setting.
+        // This obsolete setting recorded whether the member cards were collapsed.
         expected.remove("members");
         SettingsFile file = new SettingsFile(recorded);
 
@@ -189,7 +190,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void productionMarkOutlivesRecentAddresses() {
+    void addressStaysMarkedAsProductionAfterLeavingRecentList() {
         KnownClusters settings = KnownClusters.none().withProduction(List.of("https://a:1", "b"));
         for (int number = 0; number < 20; number++) {
             settings = settings.withRecent("http://other:" + number);

@@ -84,7 +84,7 @@ class MergeTextTest {
     }
 
     @Test
-    void separatesBothSidesWithLineBreak() {
+    void keepingBothSidesInsertsLineBreakBetweenThem() {
         MergeText open = MergeText.of(Merge.of("", "mine", "theirs"));
         assertThat(open.choose(0, Resolution.BOTH).text()).isEqualTo("mine\ntheirs");
         MergeText last = MergeText.of(Merge.of("a\nb", "a\nmine", "a\ntheirs\n"));

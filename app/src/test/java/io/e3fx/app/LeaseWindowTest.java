@@ -123,7 +123,7 @@ class LeaseWindowTest extends KitWindow {
         putOn(id, "/session/one");
         driver.advance(LEASE_POLL);
         driver.expect("its key", () -> leaseKeys().equals(List.of("/session/one")));
-        driver.click("#leases-keys .list-cell:filled");
+        driver.click("#leases-keys .table-row-cell:filled");
         driver.expect("the key is shown in the tree", () -> driver.value().equals("held"));
         driver.click("#edit");
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
@@ -148,6 +148,70 @@ class LeaseWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("they leave the tree", () -> !driver.isInTree("/session"));
         assertThat(get("/session/one") + get("/session/two")).isEmpty();
+    }
+
+    @Test
+    void filterMatchesKeysAndClearsOnExternalSelection() {
+        openTwoLeases();
+        driver.enter("#leases-filter", "locks");
+        assertThat(leases().getItems()).hasSize(1);
+        driver.enter("#leases-filter", "locksx");
+        assertThat(driver.shows("No matching leases")).isTrue();
+        driver.reveal("/a");
+        driver.click("#lease");
+        assertThat(leases().getItems()).hasSize(2);
+        assertThat(leaseKeys()).containsExactly("/a", "/b");
+    }
+
+    @Test
+    void revealsKeyOfSelectedLeaseByKeyboard() {
+        openTwoLeases();
+        driver.click("/a, /b");
+        driver.tabTo("#leases-keys");
+        driver.press(KeyCode.END);
+        driver.press(KeyCode.ENTER);
+        driver.expect("the key", () -> driver.value().equals("second"));
+    }
+
+    @Test
+    void countsDownBetweenPolls() {
+        openTwoLeases();
+        List<String> before = driver.texts();
+        driver.advance(Duration.ofSeconds(2));
+        assertThat(driver.texts()).anyMatch(text -> text.matches("\\d+ s") && !before.contains(text));
+    }
+
+    @Test
+    void showsErrorForInvalidTtl() {
+        openTwoLeases();
+        driver.enter("#leases-time", "soon");
+        driver.press(KeyCode.ENTER);
+        assertThat(driver.count("#leases-problem")).isOne();
+        assertThat(leases().getItems()).hasSize(2);
+        driver.enter("#leases-time", "2 min");
+        driver.press(KeyCode.ENTER);
+        assertThat(driver.count("#leases-problem")).isZero();
+        assertThat(leases().getItems()).hasSize(3);
+    }
+
+    @Test
+    void disablesChangesWhenReadOnly() {
+        long lease = cluster.grantLease(Duration.ofSeconds(50));
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.open("leases");
+        driver.click(Lease.name(lease));
+        assertThat(List.of("#leases-grant", "#leases-time", "#leases-keep", "#leases-revoke"))
+                .noneMatch(driver::isUsable);
+        assertThat(driver.isUsable("#leases-copy")).isTrue();
+    }
+
+    private void openTwoLeases() {
+        long lease = cluster.grantLease(Duration.ofSeconds(50));
+        cluster.put("/a", "first", lease);
+        cluster.put("/b", "second", lease);
+        cluster.put("/locks/job", "held", cluster.grantLease(Duration.ofSeconds(900)));
+        connect();
+        driver.open("leases");
     }
 
     @Test
@@ -223,7 +287,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     private List<String> leaseKeys() {
-        return FxExtension.onFx(() -> driver.robot().lookup("#leases-keys").queryListView().getItems().stream()
+        return FxExtension.onFx(() -> driver.robot().lookup("#leases-keys").queryTableView().getItems().stream()
                 .map(Object::toString)
                 .toList());
     }

@@ -5,7 +5,10 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
@@ -35,6 +38,7 @@ public final class ToolPanes extends BorderPane {
     private final BorderPane head = new BorderPane();
     private final VBox banners = new VBox();
     private final List<PaletteAction> places = new ArrayList<>();
+    private final Map<String, Consumer<String>> selectors = new HashMap<>();
     private final String paletteGroup;
     private final Drawer drawer;
     private final Deck pages;
@@ -149,6 +153,17 @@ public final class ToolPanes extends BorderPane {
             showKeys();
             drawer.open(id);
         }
+    }
+
+    /** Shows a page or section with one of its items selected, such as a lease or a member's log. */
+    public void open(String id, String item) {
+        open(id);
+        selectors.getOrDefault(id, _ -> {}).accept(item);
+    }
+
+    /** Sets how a page or section selects the item that it is opened with. */
+    public void onSelect(String id, Consumer<String> select) {
+        selectors.put(id, select);
     }
 
     /** Brings the Keys page forward, ready to take the focus. */

@@ -11,15 +11,18 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SplitPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedButton;
 
 /** Factories for the small controls that all pages use, with their accessible names. */
 public final class Nodes {
@@ -94,6 +97,26 @@ public final class Nodes {
         VBox column = new VBox(children);
         column.getStyleClass().add(styleClass);
         return column;
+    }
+
+    /** Joins buttons of which exactly one is selected, initially the first. */
+    public static SegmentedButton segmented(ToggleButton... buttons) {
+        for (ToggleButton button : buttons) {
+            button.setOnAction(_ -> button.setSelected(true));
+        }
+        SegmentedButton segmented = new SegmentedButton(buttons);
+        // The skin would group them only when it is first shown.
+        segmented.getToggleGroup().getToggles().addAll(buttons);
+        segmented.setMinWidth(Region.USE_PREF_SIZE);
+        buttons[0].setSelected(true);
+        return segmented;
+    }
+
+    /** A row of buttons that wraps. */
+    public static FlowPane flow(Node... children) {
+        FlowPane flow = new FlowPane(children);
+        flow.getStyleClass().add("panel-actions");
+        return flow;
     }
 
     /** Gives the node the free space of its row or column. */

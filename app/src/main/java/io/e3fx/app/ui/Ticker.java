@@ -30,6 +30,14 @@ public final class Ticker {
         }
     }
 
+    public void setPlaying(boolean isPlaying) {
+        if (isPlaying) {
+            play();
+        } else {
+            stop();
+        }
+    }
+
     public void stop() {
         clock.ifPresent(Thread::interrupt);
         clock = Optional.empty();

@@ -28,7 +28,11 @@ public final class FakeLeases implements LeaseAccess {
     private boolean isOld;
 
     public ClusterLeases leases() {
-        return new ClusterLeases(this, this, Scheduler.SYSTEM);
+        return leases(Scheduler.SYSTEM);
+    }
+
+    public ClusterLeases leases(Scheduler clock) {
+        return new ClusterLeases(this, this, clock);
     }
 
     /** Adds a lease with the given expiration. */

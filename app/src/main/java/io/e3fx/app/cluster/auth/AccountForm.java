@@ -21,7 +21,7 @@ import java.util.Set;
  * @param name the new user or role, or the user who signs in
  * @param confirmation the password confirmation
  * @param roles the roles that the user should have
- * @param permission the permission to grant to the role
+ * @param permission the permission to grant; for a new user, an empty prefix means none
  */
 record AccountForm(String name, String password, String confirmation, Set<String> roles, Permission permission) {
 
@@ -90,6 +90,12 @@ record AccountForm(String name, String password, String confirmation, Set<String
                 List<AccountChange> changes = new ArrayList<>();
                 changes.add(new AccountChange.AddUser(credentials()));
                 changes.addAll(granting(new User(name, List.of())));
+                if (!permission.keys().equals(new Keys.Prefix(Bytes.EMPTY))) {
+                    String own = ownRole(name, selection);
+                    changes.add(new AccountChange.AddRole(own));
+                    changes.add(new AccountChange.GrantPermission(own, permission));
+                    changes.add(new AccountChange.GrantRole(name, own));
+                }
                 yield changes;
             }
             case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
@@ -107,6 +113,18 @@ record AccountForm(String name, String password, String confirmation, Set<String
                                 .orElseThrow()));
             case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(role));
         };
+    }
+
+    /** An unused role name for a new user's prefix. Reusing a role would change the access of other users. */
+    static String ownRole(String user, AccountSelection selection) {
+        String role = user + "-role";
+        for (int number = 2;
+                selection.known().role(role).isPresent()
+                        || !selection.usersOf(role).isEmpty();
+                number++) {
+            role = user + "-role-" + number;
+        }
+        return role;
     }
 
     Credentials credentials() {

@@ -4,7 +4,9 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
 import io.e3fx.client.auth.User;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The selected user and permission, and the actions available for them. Immutable.
@@ -25,11 +27,30 @@ record AccountSelection(
     }
 
     /**
-     * A row of the roles table: one permission of a role.
+     * A row of the permissions table: one permission of a role.
      *
      * @param permission empty if the role has no permissions
      */
-    record Line(Role role, Optional<Permission> permission) {}
+    record Line(Role role, Optional<Permission> permission) {
+
+        /** The root role has one line, because its permissions have no effect. */
+        static Stream<Line> of(Role role) {
+            return role.permissions().isEmpty() || role.name().equals(Role.ROOT)
+                    ? Stream.of(new Line(role, Optional.empty()))
+                    : role.permissions().stream().map(one -> new Line(role, Optional.of(one)));
+        }
+    }
+
+    Accounts known() {
+        return accounts.orElse(Accounts.UNKNOWN);
+    }
+
+    List<String> usersOf(String role) {
+        return known().users().stream()
+                .filter(one -> one.roles().contains(role))
+                .map(User::name)
+                .toList();
+    }
 
     enum Action {
         ENABLE,

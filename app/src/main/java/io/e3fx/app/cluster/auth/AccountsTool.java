@@ -4,18 +4,23 @@ import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.Poll;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Role;
 import io.e3fx.icons.Icon;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The Access page, which manages users and roles and reconnects when a change requires it. Confined to the FX thread.
@@ -23,6 +28,7 @@ import java.util.Optional;
 public final class AccountsTool implements Tool {
 
     private static final String ID = "access";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
@@ -30,50 +36,83 @@ public final class AccountsTool implements Tool {
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
-    private final AccountsViewModel model;
-    private final Subscriptions subscriptions = new Subscriptions();
+    private final ClusterAccounts accounts;
+    private final Poll<Accounts> poll;
+    private Optional<AccountsView> view = Optional.empty();
 
     public AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
-        this.model = new AccountsViewModel(accounts, page.context().background());
+        this.accounts = accounts;
+        poll = new Poll<>(page.context().background(), POLL_INTERVAL, () -> accounts::read);
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        PageContext context = page.context();
-        AccountsView view = new AccountsView(model, context.texts(), context.failureMessages(), this::openDialog);
-        if (page.cluster().session().isSnapshot()) {
-            view.hideCommands();
-        }
-        panes.addPage(ID, page.text("page.access"), Icon.USERS, view);
+        view = Optional.of(new AccountsView(page, poll, accounts.user(), this::start));
+        panes.addPage(ID, page.text("page.access"), Icon.USERS, view.get());
         commands.on(OPEN, () -> panes.open(ID));
-        subscriptions.add(view::close);
-        subscriptions.add(page.safeguard().readOnlyProperty().subscribe(model::setReadOnly));
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
+        page.scope().add(poll::close);
+        List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
+                .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {
+                    panes.open(ID);
+                    poll.refresh(() -> view.orElseThrow().run(action));
+                }))
+                .toList();
+        commands.offer(() -> page.safeguard().readOnlyProperty().get() ? List.of() : creations);
     }
 
     /** Prompts for a user name and password without opening the Access page. */
     public static void signIn(Page page) {
-        page.cluster()
-                .session()
-                .accounts()
-                .ifPresent(accounts -> new AccountsTool(page, accounts).openDialog(Action.SIGN_IN));
+        Optional<ClusterAccounts> found = page.cluster().session().accounts();
+        found.ifPresent(accounts ->
+                new AccountsTool(page, accounts).ask(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
     }
 
-    private void openDialog(Action action) {
-        AccountSelection selection = model.selectionProperty().get();
-        Runnable dialog = () -> new AccountDialog(page, action, model, form -> done(action, selection, form)).show();
+    private void start(Action action, AccountSelection selection) {
         if (action == Action.SIGN_IN) {
-            dialog.run();
+            ask(action, selection);
         } else {
-            page.safeguard()
-                    .confirmIfProduction(
-                            page.text("accounts." + action + ".title", action.targetName(selection)), dialog);
+            String title = page.text("accounts." + action + ".title", action.targetName(selection));
+            page.safeguard().confirmIfProduction(title, () -> ask(action, selection));
         }
+    }
+
+    private void ask(Action action, AccountSelection selection) {
+        Form form = page.form(
+                action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, action.targetName(selection));
+        if (action.isRemoval()) {
+            form.destructive();
+        }
+        AccountFields fields = new AccountFields(page, form, action, selection);
+        Background background = page.context().background();
+        form.submit(result -> {
+            AccountForm input = fields.read();
+            var _ = background.request(
+                    () -> send(action, selection, input),
+                    _ -> {
+                        result.accept(Optional.empty());
+                        done(action, selection, input);
+                    },
+                    failure -> {
+                        boolean isRejected =
+                                action == Action.SIGN_IN && failure.is(EtcdException.Reason.PERMISSION_DENIED);
+                        result.accept(Optional.of(
+                                isRejected
+                                        ? page.text("accounts.SIGN_IN.refused", input.name())
+                                        : page.describe(failure)));
+                        // The changes before the failed one were applied.
+                        view.ifPresent(_ -> poll.refresh());
+                    });
+        });
+    }
+
+    private boolean send(Action action, AccountSelection selection, AccountForm input)
+            throws EtcdException, InterruptedException {
+        if (action == Action.SIGN_IN) {
+            ClusterAccounts.checkLogin(as(input.credentials(), selection));
+        }
+        accounts.apply(input.changes(action, selection));
+        return true;
     }
 
     private void done(Action action, AccountSelection selection, AccountForm form) {
@@ -81,20 +120,21 @@ public final class AccountsTool implements Tool {
         boolean isOwnPassword =
                 action == Action.SET_PASSWORD && selection.currentUser().equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
-            page.host().reopen(as(page, form.credentials(), selection), AppCommand.REFRESH);
+            page.host().reopen(as(form.credentials(), selection), AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {
-            page.host().open(as(page, form.credentials(), selection));
+            page.host().open(as(form.credentials(), selection));
         } else if (action == Action.ENABLE || isOwnPassword) {
             // The cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
-            page.host().reopen(as(page, new Credentials(user, form.password()), selection), OPEN);
+            page.host().reopen(as(new Credentials(user, form.password()), selection), OPEN);
         } else {
             page.host().toast(page.text("accounts." + action + ".done", name));
+            poll.refresh(() -> view.orElseThrow().showCreated(action, name));
         }
     }
 
     /** Returns the connection settings for accessing the cluster as the given user. */
-    static ConnectionSettings as(Page page, Credentials who, AccountSelection selection) {
-        return page.cluster().session().access().as(who, selection.accounts().orElse(Accounts.UNKNOWN));
+    private ConnectionSettings as(Credentials who, AccountSelection selection) {
+        return page.cluster().session().access().as(who, selection.known());
     }
 }

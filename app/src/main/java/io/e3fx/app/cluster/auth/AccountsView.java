@@ -1,244 +1,254 @@
 package io.e3fx.app.cluster.auth;
 
 import atlantafx.base.theme.Styles;
+import atlantafx.base.theme.Tweaks;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.cluster.auth.AccountSelection.DisabledReason;
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
-import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.app.ui.Columns;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
+import io.e3fx.app.ui.Poll;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.Table;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.auth.User;
+import io.e3fx.client.auth.Role;
 import io.e3fx.icons.Icon;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListView;
-import javafx.scene.control.SplitPane;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** Tables of a cluster's users and roles, with the buttons that change them. */
-final class AccountsView extends BorderPane implements AutoCloseable {
+/** A list of a cluster's users or roles, with the permissions and actions of the selected one. */
+final class AccountsView extends BorderPane {
 
-    private static final double GRANTS_SHARE = 0.3;
+    /** A user with the names of its roles, or a role with the names of its users. */
+    private record Entry(String name, List<String> related) {}
 
-    private final AccountsViewModel model;
-    private final Texts texts;
-    private final FailureMessages failureMessages;
-    private final Consumer<Action> openDialog;
+    private final Page page;
+    private final Controls ui;
+    private final Poll<Accounts> poll;
+    private final Optional<String> currentUser;
+    private final BiConsumer<Action, AccountSelection> start;
     private final Map<Action, Button> buttons = new EnumMap<>(Action.class);
-    private final TableView<User> users = new TableView<>();
-    private final TableView<Line> roles = new TableView<>();
+    private final ToggleButton users;
+    private final ToggleButton roles;
+    private final TextField filter;
+    private final Table<Entry> list;
+    private final Table<Line> permissions;
     private final Label state = Nodes.label("", "remark");
-    private final ListView<String> granted = new ListView<>();
-    private final Label grantedTitle = Nodes.label("", "side-title");
-    private final Label noGrants = Nodes.label("", "remark");
-    private final Label note = Nodes.label("", "remark");
-    private final Subscriptions subscriptions = new Subscriptions();
-    private boolean isShowing;
+    private final Label title = Nodes.label("", "page-title");
+    private final Label related = Nodes.label("", "remark");
+    private final Label note;
 
-    /**
-     * Creates the view. The model polls users and roles while the view is in a scene.
-     *
-     * @param openDialog opens the dialog for an action
-     */
-    AccountsView(AccountsViewModel model, Texts texts, FailureMessages failureMessages, Consumer<Action> openDialog) {
-        this.model = model;
-        this.texts = texts;
-        this.failureMessages = failureMessages;
-        this.openDialog = openDialog;
-        getStyleClass().add("accounts");
-        state.setId("accounts-state");
-        note.setId("accounts-remark");
-        note.setWrapText(true);
-        buildUsers();
-        buildRoles();
-        BorderPane left = half(
-                "accounts.users", users, Action.ADD_USER, Action.SET_PASSWORD, Action.SET_ROLES, Action.REMOVE_USER);
-        left.setBottom(grants());
-        SplitPane split = new SplitPane(
-                left, half("accounts.roles", roles, Action.ADD_ROLE, Action.GRANT, Action.REVOKE, Action.REMOVE_ROLE));
-        split.setDividerPositions(0.45);
+    AccountsView(
+            Page page, Poll<Accounts> poll, Optional<String> currentUser, BiConsumer<Action, AccountSelection> start) {
+        this.page = page;
+        this.poll = poll;
+        this.currentUser = currentUser;
+        this.start = start;
+        ui = page.controls("accounts");
+        users = ui.named("users", new ToggleButton(), Styles.SMALL);
+        roles = ui.named("roles", new ToggleButton(), Styles.SMALL);
+        filter = ui.filter("filter");
+        note = ui.label("remark", "remark", "page-note");
+        list = ui.<Entry>table("list", "users")
+                .identifiedBy(Entry::name)
+                .column("user", 200, Entry::name, (cell, _) -> cell.setGraphic(icon().view()));
+        list.getStyleClass().addAll(Tweaks.NO_HEADER, "master-list");
+        permissions = ui.<Line>table("granted", "granted")
+                .column("keys", 320, line -> PermissionTexts.keys(line, ui.texts()))
+                .column("access", 160, this::access)
+                .column("role", 160, line -> line.role().name(), this::linkRole);
+        Nodes.onKey(
+                permissions,
+                KeyCode.ENTER,
+                () -> permissions
+                        .selected()
+                        .ifPresent(line -> select(roles, line.role().name())));
         setTop(new PageHeader(
-                texts.get("page.access"),
+                page.text("page.access"),
                 state,
-                button(Action.ENABLE),
-                button(Action.DISABLE),
-                button(Action.SIGN_IN)));
-        setCenter(split);
+                button(Action.ADD_USER, Icon.ADD, Styles.ACCENT),
+                button(Action.ADD_ROLE, Icon.ADD),
+                button(Action.ENABLE, Icon.START),
+                button(Action.DISABLE, Icon.STOP),
+                button(Action.SIGN_IN, Icon.CONNECT)));
+        VBox master = Nodes.column(
+                "master", Nodes.row("panel-head", Nodes.segmented(users, roles), Nodes.grow(filter)), Nodes.grow(list));
+        setCenter(Nodes.masterDetail(master, details(), 0.3));
         setBottom(note);
-        subscriptions.add(sceneProperty().subscribe(scene -> model.watch(scene != null)));
-        subscriptions.add(model.selectionProperty().subscribe(this::show));
-        subscriptions.add(model.problemProperty()
-                .subscribe(_ -> showNote(model.selectionProperty().get())));
+
+        poll.activeProperty().bind(Nodes.onScreen(this));
+        Subscriptions scope = page.scope();
+        scope.onChange(this::showList, poll.valueProperty(), roles.selectedProperty(), filter.textProperty());
+        scope.onChange(this::showDetails, list.selectedProperty());
+        scope.onChange(
+                this::showActions,
+                permissions.selectedProperty(),
+                poll.failureProperty(),
+                page.safeguard().readOnlyProperty());
     }
 
-    @Override
-    public void close() {
-        subscriptions.close();
-        model.close();
-    }
-
-    private BorderPane half(String title, Node table, Action... actions) {
-        FlowPane bar = new FlowPane(Stream.of(actions).map(this::button).toArray(Node[]::new));
-        bar.getStyleClass().add("panel-actions");
-        VBox head = new VBox(Nodes.label(texts.get(title), "section-title"), bar);
-        head.getStyleClass().add("panel-head");
-        BorderPane half = new BorderPane();
-        half.setTop(head);
-        half.setCenter(table);
-        half.setMinHeight(0);
-        return half;
-    }
-
-    private VBox grants() {
-        granted.setId("accounts-granted");
-        granted.accessibleTextProperty().bind(grantedTitle.textProperty());
-        granted.setPlaceholder(noGrants);
-        VBox box = new VBox(grantedTitle, granted);
-        box.getStyleClass().add("accounts-grants");
-        box.prefHeightProperty().bind(heightProperty().multiply(GRANTS_SHARE));
-        return box;
-    }
-
-    private void showGrants(AccountSelection now) {
-        grantedTitle.setText(now.user()
-                .map(user -> texts.get("accounts.granted.of", user.name()))
-                .orElseGet(() -> texts.get("accounts.granted")));
-        noGrants.setText(texts.get(now.user().isPresent() ? "accounts.granted.none" : "accounts.granted.select"));
-        List<String> lines = now.user()
-                .map(user -> PermissionTexts.of(user, now.accounts().orElse(Accounts.UNKNOWN), texts))
-                .orElse(List.of());
-        if (!lines.equals(granted.getItems())) {
-            granted.getItems().setAll(lines);
+    /** Starts the action, unless it is disabled. */
+    void run(Action action) {
+        if (selection().disabledReason(action).isEmpty()) {
+            start.accept(action, selection());
         }
     }
 
-    private Button button(Action action) {
-        Button button = Nodes.button(
-                icon(action), texts.get("accounts." + action), () -> openDialog.accept(action), Styles.SMALL);
-        button.setId("accounts-" + action);
-        button.setMinWidth(USE_PREF_SIZE);
-        buttons.put(action, button);
-        return button;
+    /** Selects the user or role if the action has created it. */
+    void showCreated(Action action, String name) {
+        if (action == Action.ADD_USER || action == Action.ADD_ROLE) {
+            select(action == Action.ADD_USER ? users : roles, name);
+        }
     }
 
-    private static Icon icon(Action action) {
-        return switch (action) {
-            case ENABLE -> Icon.START;
-            case DISABLE -> Icon.STOP;
-            case SIGN_IN -> Icon.CONNECT;
-            case ADD_USER, ADD_ROLE, GRANT -> Icon.ADD;
-            case SET_PASSWORD -> Icon.KEY;
-            case SET_ROLES -> Icon.EDIT;
-            case REVOKE -> Icon.REVERT;
-            case REMOVE_USER, REMOVE_ROLE -> Icon.DELETE;
-        };
+    private void select(ToggleButton kind, String name) {
+        filter.clear();
+        kind.setSelected(true);
+        list.select(name);
     }
 
-    private void buildUsers() {
-        build(users, "users");
-        users.getColumns().add(column("user", 140, User::name));
-        users.getColumns().add(column("roles", 220, user -> String.join(", ", user.roles())));
-        users.getSelectionModel().selectedItemProperty().subscribe(user -> {
-            if (!isShowing && user != null) {
-                model.select(user);
-            }
+    private VBox details() {
+        Node actions = Nodes.flow(
+                button(Action.SET_PASSWORD, Icon.KEY),
+                button(Action.SET_ROLES, Icon.EDIT),
+                button(Action.REMOVE_USER, Icon.DELETE),
+                button(Action.GRANT, Icon.ADD),
+                button(Action.REVOKE, Icon.REVERT),
+                button(Action.REMOVE_ROLE, Icon.DELETE));
+        VBox details = new VBox(Nodes.column("panel-head", title, related, actions), Nodes.grow(permissions));
+        details.visibleProperty().bind(list.selectedProperty().map(Optional::isPresent));
+        return details;
+    }
+
+    private Button button(Action action, Icon icon, String... styleClasses) {
+        return buttons.computeIfAbsent(action, _ -> ui.button(action.name(), icon, () -> run(action), styleClasses));
+    }
+
+    private Icon icon() {
+        return roles.isSelected() ? Icon.KEY : Icon.USERS;
+    }
+
+    private Accounts accounts() {
+        return poll.valueProperty().get().orElse(Accounts.UNKNOWN);
+    }
+
+    private AccountSelection selection() {
+        return new AccountSelection(
+                poll.valueProperty().get(),
+                currentUser,
+                page.safeguard().readOnlyProperty().get(),
+                list.selected()
+                        .filter(_ -> !roles.isSelected())
+                        .map(Entry::name)
+                        .flatMap(accounts()::user),
+                list.selected()
+                        .filter(_ -> roles.isSelected())
+                        .map(entry -> permissions.selected().orElse(new Line(role(entry.name()), Optional.empty()))));
+    }
+
+    /** A user can have a role that is not listed. */
+    private Role role(String name) {
+        return accounts().role(name).orElse(new Role(name, List.of()));
+    }
+
+    private String access(Line line) {
+        String role = line.role().name();
+        return role.equals(Role.ROOT) || accounts().role(role).isPresent()
+                ? PermissionTexts.access(line, ui.texts())
+                : ui.text("granted.unknown");
+    }
+
+    private void linkRole(Labeled cell, Line line) {
+        Hyperlink link = new Hyperlink(line.role().name());
+        link.setMnemonicParsing(false);
+        link.setFocusTraversable(false);
+        link.setOnAction(_ -> select(roles, line.role().name()));
+        cell.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        cell.setGraphic(link);
+    }
+
+    private void showList() {
+        AccountSelection now = selection();
+        String kind = roles.isSelected() ? "roles" : "users";
+        String wanted = filter.getText().strip().toLowerCase(Locale.ROOT);
+        Stream<Entry> all = roles.isSelected()
+                ? accounts().roles().stream().map(role -> new Entry(role.name(), now.usersOf(role.name())))
+                : accounts().users().stream().map(user -> new Entry(user.name(), user.roles()));
+        list.setRows(all.filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(wanted))
+                .toList());
+        list.redraw();
+        list.setAccessibleText(ui.text(kind));
+        String none = !wanted.isEmpty()
+                ? "noMatch"
+                : accounts().scope() == Accounts.Scope.ALL ? kind + ".none" : "granted.unknown";
+        list.empty().display(icon(), "", now.accounts().isPresent() ? ui.text(none) : "");
+        if (list.selected().isEmpty()) {
+            list.getSelectionModel().selectFirst();
+        }
+        showDetails();
+    }
+
+    private void showDetails() {
+        list.selected().ifPresent(entry -> {
+            String kind = roles.isSelected() ? "role" : "user";
+            title.setText(ui.text(kind + ".title", entry.name()));
+            related.setText(ui.text(kind + ".related", entry.related().size(), String.join(", ", entry.related())));
+            // Without the root role, the other users of a role are unknown.
+            Nodes.show(related, !roles.isSelected() || accounts().scope() == Accounts.Scope.ALL);
+            List<String> granting = roles.isSelected() ? List.of(entry.name()) : entry.related();
+            permissions.setRows(
+                    granting.stream().map(this::role).flatMap(Line::of).toList());
+            permissions.getColumns().getLast().setVisible(!roles.isSelected());
+            permissions.empty().display(Icon.KEY, "", ui.text("may.nothing"));
         });
+        showActions();
     }
 
-    private void buildRoles() {
-        build(roles, "roles");
-        roles.getColumns().add(column("role", 120, line -> line.role().name()));
-        roles.getColumns().add(column("access", 140, line -> PermissionTexts.access(line, texts)));
-        roles.getColumns().add(column("keys", 260, line -> PermissionTexts.keys(line, texts)));
-        roles.getSelectionModel().selectedItemProperty().subscribe(line -> {
-            if (!isShowing && line != null) {
-                model.select(line);
-            }
-        });
-    }
-
-    private <T> void build(TableView<T> table, String name) {
-        table.setId("accounts-" + name);
-        table.setAccessibleText(texts.get("accounts." + name));
-        table.setMinHeight(0);
-        table.getStyleClass().add(Styles.DENSE);
-        table.setPlaceholder(Nodes.label("", "remark"));
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-    }
-
-    private <T> TableColumn<T, String> column(String name, double width, Function<T, String> text) {
-        return Columns.text(texts.get("accounts.column." + name), width, text);
-    }
-
-    /** Removes all commands, for the users and roles of a snapshot. */
-    void hideCommands() {
-        buttons.values().forEach(button -> Nodes.show(button, false));
-        buttons.clear();
-    }
-
-    private void show(AccountSelection now) {
-        isShowing = true;
-        show(users, now.accounts().map(Accounts::users), now.user());
-        show(roles, now.accounts().map(AccountsViewModel::lines), now.line());
-        isShowing = false;
-        showGrants(now);
-        boolean isOn = now.accounts().filter(Accounts::isEnabled).isPresent();
+    private void showActions() {
+        AccountSelection now = selection();
+        boolean isLive = !page.cluster().session().isSnapshot();
         buttons.forEach((action, button) -> {
             button.setDisable(now.disabledReason(action).isPresent());
-            boolean isForOn = action == Action.DISABLE || action == Action.SIGN_IN;
-            Nodes.show(button, isOn ? action != Action.ENABLE : !isForOn);
+            Nodes.show(button, isLive && applies(action));
         });
-        state.setText(
-                now.accounts().isEmpty()
-                        ? texts.get("tree.loading")
-                        : isOn
-                                ? now.currentUser()
-                                        .map(user -> texts.get("accounts.on.as", user))
-                                        .orElse(texts.get("accounts.on"))
-                                : texts.get("accounts.off"));
-        showNote(now);
-    }
-
-    private <T> void show(TableView<T> table, Optional<List<T>> items, Optional<T> selected) {
-        List<T> shown = items.orElse(List.of());
-        if (!shown.equals(table.getItems())) {
-            table.getItems().setAll(shown);
-        }
-        if (!Optional.ofNullable(table.getSelectionModel().getSelectedItem()).equals(selected)) {
-            table.getSelectionModel().clearSelection();
-            selected.ifPresent(table.getSelectionModel()::select);
-        }
-        ((Label) table.getPlaceholder()).setText(items.isPresent() ? texts.get("accounts.nobody") : "");
-    }
-
-    /** Explains why actions are unavailable, unless the reason is just an empty selection. */
-    private void showNote(AccountSelection now) {
-        List<String> messages = new ArrayList<>();
-        model.problemProperty().get().map(failureMessages).ifPresent(messages::add);
-        Stream.of(Action.values())
+        String enabled = currentUser.map(user -> ui.text("on.as", user)).orElse(ui.text("on"));
+        state.setText(now.accounts()
+                .map(read -> read.isEnabled() ? enabled : ui.text("off"))
+                .orElse(poll.failureProperty().get().isPresent() ? "" : page.text("tree.loading")));
+        Stream<String> obstacles = Stream.of(Action.values())
                 .flatMap(action -> now.disabledReason(action).stream())
                 .distinct()
                 .filter(one -> one != DisabledReason.UNREAD && one != DisabledReason.NO_SELECTION)
-                .map(one -> texts.get("accounts.obstacle." + one))
-                .forEach(messages::add);
-        note.setText(texts.join(messages.stream()));
-        Nodes.show(note, !messages.isEmpty());
+                .map(one -> ui.text("obstacle." + one));
+        note.setText(
+                ui.texts().join(Stream.concat(poll.failureProperty().get().map(page::describe).stream(), obstacles)));
+    }
+
+    private boolean applies(Action action) {
+        return switch (action) {
+            case ADD_USER, ADD_ROLE -> true;
+            case ENABLE -> !accounts().isEnabled();
+            case DISABLE, SIGN_IN -> accounts().isEnabled();
+            case SET_PASSWORD, SET_ROLES, REMOVE_USER -> !roles.isSelected();
+            case GRANT, REVOKE, REMOVE_ROLE -> roles.isSelected();
+        };
     }
 }

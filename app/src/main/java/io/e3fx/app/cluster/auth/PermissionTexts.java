@@ -3,13 +3,9 @@ package io.e3fx.app.cluster.auth;
 import io.e3fx.app.cluster.auth.AccountSelection.Line;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
-import io.e3fx.client.auth.User;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Describes permissions as text. The root role has every permission, although etcd lists none for it. */
 final class PermissionTexts {
@@ -33,23 +29,6 @@ final class PermissionTexts {
         return isRoot(line)
                 ? texts.get("accounts.keys.all")
                 : line.permission().map(one -> describe(one.keys(), texts)).orElse("");
-    }
-
-    /** Returns one line for each permission that the user's roles grant. */
-    static List<String> of(User user, Accounts accounts, Texts texts) {
-        return user.roles().stream()
-                .flatMap(role ->
-                        ofRole(role, accounts, texts).map(what -> texts.get("accounts.granted.via", what, role)))
-                .toList();
-    }
-
-    private static Stream<String> ofRole(String name, Accounts accounts, Texts texts) {
-        if (name.equals(Role.ROOT)) {
-            return Stream.of(texts.get("accounts.may.everything"));
-        }
-        return accounts.role(name)
-                .map(role -> role.permissions().stream().map(one -> describe(one, texts)))
-                .orElseGet(() -> Stream.of(texts.get("accounts.granted.unknown")));
     }
 
     private static boolean isRoot(Line line) {

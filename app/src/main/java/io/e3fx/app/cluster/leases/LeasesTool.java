@@ -3,12 +3,12 @@ package io.e3fx.app.cluster.leases;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
 import javafx.scene.control.Button;
+import javafx.scene.control.ListView;
 
 /** The Leases page. Confined to the FX thread. */
-public final class LeasesTool implements LeasesView.Actions, Tool {
+public final class LeasesTool implements Tool {
 
     private static final String ID = "leases";
+    private static final int MAX_LISTED_KEYS = 100;
 
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL);
@@ -30,26 +32,24 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
     public static final List<AppCommand> COMMANDS = List.of(OPEN);
 
     private final Page page;
-    private final Optional<LeasesViewModel> model;
-    private final Subscriptions subscriptions = new Subscriptions();
-    private Runnable showKeys = () -> {};
 
-    /**
-     * Creates the tool.
-     *
-     * @param leases empty if the page's API does not support leases
-     */
-    public LeasesTool(Page page, Optional<LeasesViewModel> leases) {
+    public LeasesTool(Page page) {
         this.page = page;
-        this.model = leases;
     }
 
     /** Adds the Leases page, or a placeholder if the API does not support leases. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        showKeys = () -> commands.run(AppCommand.FOCUS_TREE);
-        model.ifPresentOrElse(leases -> add(leases, panes), () -> addUnsupported(commands, panes));
+        page.cluster()
+                .session()
+                .leases()
+                .ifPresentOrElse(leases -> add(leases, commands, panes), () -> addUnsupported(commands, panes));
         commands.on(OPEN, () -> panes.open(ID));
+    }
+
+    /** Opens the page with this lease selected. */
+    public static void show(ToolPanes panes, long lease) {
+        panes.open(ID, Long.toString(lease));
     }
 
     private void addUnsupported(CommandTable commands, ToolPanes panes) {
@@ -59,84 +59,49 @@ public final class LeasesTool implements LeasesView.Actions, Tool {
         panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, empty);
     }
 
-    private void add(LeasesViewModel leases, ToolPanes panes) {
-        PageContext context = page.context();
-        LeasesView view = new LeasesView(leases, context.texts(), context.failureMessages(), this);
+    private void add(ClusterLeases leases, CommandTable commands, ToolPanes panes) {
+        LeasesViewModel model = new LeasesViewModel(leases, page.context().background(), this::keepAliveStopped);
+        LeasesView view = new LeasesView(page, model, lease -> confirmRevoke(model, lease, "revoke.keys"), key -> {
+            commands.run(AppCommand.FOCUS_TREE);
+            page.cluster().keys().reveal(key);
+        });
         StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view);
-        if (page.cluster().session().isSnapshot()) {
-            view.showStoredLeases();
+        badge.bind(model.keptAliveProperty().map(ids -> ids.isEmpty() ? "" : Texts.number(ids.size())));
+        panes.onSelect(ID, lease -> view.select(Long.parseLong(lease)));
+        page.scope().add(model::close);
+    }
+
+    private void confirmRevoke(LeasesViewModel model, Lease lease, String message) {
+        if (!page.safeguard().mayWrite()) {
+            return;
         }
-        leases.onKeepAliveStopped(this::keepAliveStopped);
-        subscriptions.add(view::close);
-        subscriptions.add(leases::close);
-        subscriptions.add(page.safeguard().keysReadOnlyProperty().subscribe(view::setReadOnly));
-        subscriptions.add(leases.keptAliveProperty()
-                .subscribe(keptAlive -> badge.set(keptAlive.isEmpty() ? "" : Texts.number(keptAlive.size()))));
-    }
-
-    @Override
-    public void reveal(Key key) {
-        showKeys.run();
-        page.cluster().keys().reveal(key);
-    }
-
-    @Override
-    public void copy(Lease lease) {
-        page.host().copy(lease.name(), page.text("leases.column.id"));
-    }
-
-    @Override
-    public void revoke(Lease lease) {
-        confirmRevoke(lease, "revoke.sentence");
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
-    }
-
-    private void confirmRevoke(Lease lease, String message) {
-        if (page.safeguard().mayWrite()) {
-            new RevokeDialog(
-                            page.host().window(),
-                            lease,
-                            page.text(message, lease.keyCount()),
-                            page.context().texts(),
-                            () -> {
-                                if (lease.keyCount() > 1) {
-                                    page.safeguard()
-                                            .confirmIfProduction(
-                                                    page.text("revoke.title", lease.name()), () -> revokeNow(lease));
-                                } else {
-                                    revokeNow(lease);
-                                }
-                            })
-                    .show();
+        Form form = page.form(Icon.DELETE, "revoke", lease.name(), lease.keyCount());
+        form.destructive().paragraph(page.text(message, lease.keyCount()));
+        if (lease.keyCount() > 0) {
+            ListView<String> keys = page.controls(ID).named("column.attached", new ListView<>(), "revoked-keys");
+            lease.keys().stream().limit(MAX_LISTED_KEYS).map(Key::toString).forEach(keys.getItems()::add);
+            int more = lease.keyCount() - keys.getItems().size();
+            if (more > 0) {
+                keys.getItems().add(page.text("transfer.more", more));
+            }
+            form.add(keys);
         }
+        Runnable revoke = () -> page.safeguard().beforeChanging(lease.keys(), () -> revoke(model, lease));
+        String title = page.text("revoke.title", lease.name());
+        form.confirm(lease.keyCount() > 1 ? () -> page.safeguard().confirmIfProduction(title, revoke) : revoke);
     }
 
-    private void revokeNow(Lease lease) {
-        page.safeguard()
-                .beforeChanging(
-                        lease.keys(),
-                        () -> model.ifPresent(leases -> leases.revoke(
-                                lease,
-                                changed -> revoked(lease, changed),
-                                failure -> page.host()
-                                        .warn(page.context().failureMessages().apply(failure)))));
-    }
-
-    private void revoked(Lease lease, Optional<Lease> changed) {
-        changed.ifPresentOrElse(
-                current -> confirmRevoke(current, "revoke.changed"),
-                () -> page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount())));
+    private void revoke(LeasesViewModel model, Lease lease) {
+        model.revoke(
+                lease,
+                changed -> changed.ifPresentOrElse(
+                        current -> confirmRevoke(model, current, "revoke.changed"),
+                        () -> page.host().toast(page.text("revoke.done", lease.name(), lease.keyCount()))),
+                failure -> page.host().warn(page.describe(failure)));
     }
 
     private void keepAliveStopped(long id, Optional<EtcdException> reason) {
-        page.host()
-                .warn(page.text(
-                        "leases.ended",
-                        Lease.name(id),
-                        reason.map(page.context().failureMessages()).orElseGet(() -> page.text("leases.ended.gone"))));
+        String why = reason.map(page::describe).orElseGet(() -> page.text("leases.ended.gone"));
+        page.host().warn(page.text("leases.ended", Lease.name(id), why));
     }
 }

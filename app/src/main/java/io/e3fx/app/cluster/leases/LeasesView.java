@@ -1,12 +1,15 @@
 package io.e3fx.app.cluster.leases;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.FailureMessages;
-import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
+import io.e3fx.app.ui.Poll;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.app.ui.TtlText;
@@ -15,217 +18,176 @@ import io.e3fx.client.Key;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
-import javafx.scene.control.ListView;
-import javafx.scene.control.SplitPane;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /** Shows a cluster's leases with their remaining TTLs, and the keys and actions of the selected lease. */
-public final class LeasesView extends BorderPane implements AutoCloseable {
-
-    /** The actions that the view delegates to its page. */
-    public interface Actions {
-        /** Shows a key in the tree. */
-        void reveal(Key key);
-
-        /** Copies the lease ID to the clipboard and notifies the user. */
-        void copy(Lease lease);
-
-        /** Revokes the lease, which deletes its keys, after a confirmation. */
-        void revoke(Lease lease);
-    }
+final class LeasesView extends BorderPane {
 
     private static final Duration TICK = Duration.ofMillis(500);
     private static final int NOT_IMPLEMENTED = 501;
+    private static final int MAX_PREVIEWED_KEYS = 5;
 
+    private final Page page;
+    private final Controls ui;
     private final LeasesViewModel model;
-    private final Texts texts;
-    private final FailureMessages failureMessages;
-    private final Actions actions;
-    private final LeaseTable table;
-    private final TextField filter = new TextField();
-    private final Label summary = Nodes.label("", "remark");
-    private final Label selected = Nodes.label("", "section-title");
-    private final ListView<Key> keys = new ListView<>();
-    private final Label noKeys = Nodes.label("", "remark");
-    private final EmptyState empty = new EmptyState();
-    private final TextField time = new TextField();
-    private final Label problem = Nodes.label("", "field-problem");
-    private final Label note = Nodes.label("", "remark");
-    private final ToggleButton keep;
-    private final Button grant;
-    private final Button copy;
-    private final Button revoke;
-    private final Subscriptions subscriptions = new Subscriptions();
-    private Optional<Long> shown = Optional.empty();
-    private boolean isReadOnly;
-    private boolean isShowing;
+    private final Poll<ClusterLeases.Listed> poll;
+    private final boolean isLive;
+    private final Table<Lease> table;
+    private final TextField filter;
+    private final Label summary;
+    private final Label note;
+    private final BooleanProperty isGranting = new SimpleBooleanProperty();
 
-    /** Creates the view. Leases are polled while it is in a scene. */
-    public LeasesView(LeasesViewModel model, Texts texts, FailureMessages failureMessages, Actions actions) {
+    LeasesView(Page page, LeasesViewModel model, Consumer<Lease> revoke, Consumer<Key> reveal) {
+        this.page = page;
         this.model = model;
-        this.texts = texts;
-        this.failureMessages = failureMessages;
-        this.actions = actions;
-        getStyleClass().add("leases");
-        grant = Nodes.button(Icon.ADD, texts.get("leases.grant"), this::grant, Styles.ACCENT);
-        grant.setId("leases-grant");
-        keep = new ToggleButton(texts.get("leases.keep"));
-        keep.setId("leases-keep");
-        keep.setTooltip(new Tooltip(texts.get("leases.keep.tooltip")));
-        keep.setOnAction(_ -> selectedLease().ifPresent(this::toggle));
-        copy = Nodes.button(
-                Icon.COPY, texts.get("leases.copy"), () -> selectedLease().ifPresent(actions::copy));
-        copy.setId("leases-copy");
-        revoke = Nodes.button(
-                Icon.DELETE, texts.get("leases.revoke"), () -> selectedLease().ifPresent(actions::revoke));
-        revoke.setId("leases-revoke");
-        table = new LeaseTable(model, texts);
-        buildTable();
-        buildKeys();
-        BorderPane details = details();
-        SplitPane split = new SplitPane(table, details);
-        split.setDividerPositions(0.68);
-        List.of(this, split, table, details).forEach(part -> part.setMinHeight(0));
+        ui = page.controls("leases");
+        poll = model.poll();
+        isLive = !page.cluster().session().isSnapshot();
+        filter = ui.filter("filter");
+        summary = Nodes.label("", "remark");
+        note = ui.label("note", "remark", "page-note");
+        table = ui.<Lease>table("table", "title").identifiedBy(Lease::id).column("id", 170, Lease::name);
+        if (isLive) {
+            table.column("left", 200, this::timeLeft, this::drawTimeLeft);
+        }
+        table.column("granted", 130, lease -> Durations.text(lease.granted()))
+                .column("keys", 70, lease -> Texts.number(lease.keyCount()))
+                .column("attached", 220, LeasesView::preview);
         setTop(header());
-        setCenter(split);
+        setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.68));
         setBottom(note);
-        Ticker ticking = new Ticker(model.scheduler(), TICK, model::tick);
-        subscriptions.add(ticking::stop);
-        subscriptions.add(sceneProperty().subscribe(scene -> {
-            if (scene == null) {
-                ticking.stop();
-            } else {
-                ticking.play();
+        setMinHeight(0);
+
+        Ticker countdown = new Ticker(page.context().clock(), TICK, table::redraw);
+        Subscriptions scope = page.scope();
+        scope.add(countdown::stop);
+        scope.watch(Nodes.onScreen(this), isShown -> {
+            if (isLive) {
+                poll.activeProperty().set(isShown);
+                countdown.setPlaying(isShown);
+            } else if (isShown && poll.valueProperty().get().isEmpty()) {
+                poll.refresh();
             }
-        }));
-        subscriptions.add(model.listedProperty().subscribe(_ -> show()));
-        subscriptions.add(model.problemProperty().subscribe(_ -> show()));
-        subscriptions.add(model.selectedProperty().subscribe(_ -> showSelection()));
-        subscriptions.add(model.keptAliveProperty().subscribe(_ -> show()));
-        subscriptions.add(filter.textProperty().subscribe(this::show));
+        });
+        scope.onChange(
+                this::show,
+                poll.valueProperty(),
+                poll.failureProperty(),
+                model.keptAliveProperty(),
+                filter.textProperty());
     }
 
-    @Override
-    public void close() {
-        subscriptions.close();
-    }
-
-    public void setReadOnly(boolean isReadOnlyNow) {
-        isReadOnly = isReadOnlyNow;
-        time.setDisable(isReadOnly);
-        grant.setDisable(isReadOnly);
-        showDetails();
-    }
-
-    /** Hides the countdown and the commands, for the leases of a snapshot. */
-    void showStoredLeases() {
-        table.hideTimeLeft();
-        List.of(time, grant, keep, revoke).forEach(control -> Nodes.show(control, false));
+    /** Selects a lease, which may be filtered out or not listed yet. */
+    void select(long id) {
+        filter.clear();
+        table.getSelectionModel().clearSelection();
+        table.select(id);
+        if (table.selected().isEmpty()) {
+            poll.refresh(() -> table.select(id));
+        }
     }
 
     private VBox header() {
-        time.setId("leases-time");
-        time.setPromptText(texts.get("ttl.prompt"));
-        time.setAccessibleText(texts.get("leases.time"));
+        Label problem = ui.label("problem", "field-problem", "page-note");
+        TextField time = ui.input("time", page.text("ttl.prompt"), Styles.SMALL);
+        Button grant = ui.button("grant", Icon.ADD, () -> grant(time, problem), Styles.ACCENT);
+        Nodes.onKey(time, KeyCode.ENTER, grant::fire);
         time.setPrefColumnCount(10);
-        time.setOnKeyPressed(press -> {
-            if (press.getCode() == KeyCode.ENTER) {
-                grant();
-                press.consume();
-            }
-        });
-        problem.setId("leases-problem");
-        problem.setWrapText(true);
-        Nodes.shownWhen(problem, problem.textProperty().isNotEmpty());
-        filter.setId("leases-filter");
-        filter.setPromptText(texts.get("leases.filter"));
-        filter.setAccessibleText(texts.get("leases.filter"));
-        List.of(filter, time, grant).forEach(control -> control.getStyleClass().add(Styles.SMALL));
-        return new VBox(new PageHeader(texts.get("leases.title"), summary, filter, time, grant), problem);
+        time.disableProperty().bind(page.safeguard().keysReadOnlyProperty());
+        grant.disableProperty().bind(time.disableProperty().or(isGranting));
+        List.of(time, grant).forEach(control -> Nodes.show(control, isLive));
+        return new VBox(new PageHeader(ui.text("title"), summary, filter, time, grant), problem);
     }
 
-    private BorderPane details() {
-        FlowPane bar = new FlowPane(keep, copy, revoke);
-        bar.getStyleClass().add("panel-actions");
-        bar.getChildren().forEach(button -> button.getStyleClass().add(Styles.SMALL));
-        VBox head = new VBox(selected, bar);
-        head.getStyleClass().add("panel-head");
-        BorderPane details = new BorderPane();
-        details.setTop(head);
-        details.setCenter(keys);
-        return details;
-    }
-
-    private void buildTable() {
-        table.setPlaceholder(empty);
-        table.getSelectionModel().selectedItemProperty().subscribe(lease -> {
-            if (!isShowing && lease != null) {
-                model.select(lease.id());
-            }
-        });
-    }
-
-    private void buildKeys() {
-        keys.setId("leases-keys");
-        keys.setAccessibleText(texts.get("leases.keys"));
-        keys.setPlaceholder(noKeys);
-        keys.setCellFactory(_ -> new KeyCell());
-        keys.setOnKeyPressed(press -> {
-            if (press.getCode() == KeyCode.ENTER) {
-                Optional.ofNullable(keys.getSelectionModel().getSelectedItem()).ifPresent(actions::reveal);
-                press.consume();
-            }
-        });
-    }
-
-    private Optional<Lease> selectedLease() {
-        return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
-    }
-
-    private void toggle(Lease lease) {
-        if (keep.isSelected()) {
-            model.keepAlive(lease.id());
-        } else {
-            model.release(lease.id());
-        }
-    }
-
-    private void grant() {
+    private void grant(TextField time, Label problem) {
         Optional<Duration> typed = TtlText.parse(time.getText());
-        problem.setText(typed.isPresent() ? "" : texts.get("ttl.wrong"));
-        typed.ifPresent(granted -> {
-            grant.setDisable(true);
-            model.grant(
-                    granted,
-                    () -> {
-                        grant.setDisable(isReadOnly);
-                        time.clear();
-                    },
-                    failure -> {
-                        grant.setDisable(isReadOnly);
-                        problem.setText(message(failure));
-                    });
-        });
+        problem.setText(typed.isPresent() ? "" : page.text("ttl.wrong"));
+        isGranting.set(typed.isPresent());
+        typed.ifPresent(ttl -> model.grant(
+                ttl,
+                id -> {
+                    isGranting.set(false);
+                    time.clear();
+                    select(id);
+                },
+                failure -> {
+                    isGranting.set(false);
+                    problem.setText(page.describe(failure));
+                }));
     }
 
-    /** A lease that was selected elsewhere, or was just granted, must not be hidden by the filter. */
-    private void showSelection() {
-        if (!model.selectedProperty().get().equals(selectedLease().map(Lease::id))) {
-            filter.clear();
+    private VBox details(Consumer<Lease> confirmRevoke, Consumer<Key> reveal) {
+        Label title = Nodes.label("", "section-title");
+        Table<Key> keys = ui.<Key>table("keys", "keys")
+                .column("attached", 200, Key::toString)
+                .onOpen(reveal);
+        ToggleButton keep = ui.named("keep", new ToggleButton(), Styles.SMALL);
+        keep.setOnAction(
+                _ -> table.selected().map(Lease::id).ifPresent(keep.isSelected() ? model::keepAlive : model::release));
+        Button copy = ui.button("copy", Icon.COPY, () -> table.selected().ifPresent(this::copy));
+        Button revoke = ui.button("revoke", Icon.DELETE, () -> table.selected().ifPresent(confirmRevoke));
+        copy.disableProperty().bind(table.selectedProperty().map(Optional::isEmpty));
+        for (Node write : List.of(keep, revoke)) {
+            write.disableProperty()
+                    .bind(copy.disableProperty().or(page.safeguard().keysReadOnlyProperty()));
+            Nodes.show(write, isLive);
         }
-        show();
+        Runnable show = () -> {
+            Optional<Lease> lease = table.selected();
+            title.setText(lease.map(one -> ui.text("selected", one.name())).orElse(ui.text("column.id")));
+            keep.setSelected(lease.filter(this::isKeptAlive).isPresent());
+            keys.setRows(lease.map(Lease::keys).orElse(List.of()));
+            keys.empty().display(Icon.KEY, "", ui.text(lease.isPresent() ? "keys.none" : "select"));
+        };
+        page.scope().onChange(show, table.selectedProperty(), model.keptAliveProperty());
+        return new VBox(Nodes.column("panel-head", title, Nodes.flow(keep, copy, revoke)), Nodes.grow(keys));
+    }
+
+    private void copy(Lease lease) {
+        page.host().copy(lease.name(), ui.text("column.id"));
+    }
+
+    private void show() {
+        Optional<ClusterLeases.Listed> listed = poll.valueProperty().get();
+        Optional<String> problem = poll.failureProperty().get().map(failure -> describe(failure, ui.texts()));
+        table.setRows(model.leases().stream().filter(this::matchesFilter).toList());
+        int keptAlive = model.keptAliveProperty().get().size();
+        summary.setText(listed.isPresent() ? ui.text("summary", table.getItems().size(), keptAlive) : "");
+        if (listed.isEmpty()) {
+            table.empty().display(Icon.CLOCK, ui.text("title"), problem.orElse(page.text("tree.loading")));
+            return;
+        }
+        if (model.leases().isEmpty()) {
+            table.empty().display(Icon.CLOCK, ui.text("none.title"), ui.text("none.sentence"));
+        } else {
+            table.empty().display(Icon.FILTER, ui.text("noMatch"), ui.text("noMatch.sentence"));
+        }
+        int omitted = listed.get().omitted();
+        note.setText(problem.orElse(omitted > 0 ? ui.text("leftOut", omitted) : ""));
+    }
+
+    static String describe(EtcdException failure, Texts texts) {
+        return failure instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
+                ? texts.get("leases.unknown")
+                : new FailureMessages(texts).apply(failure);
     }
 
     private boolean matchesFilter(Lease lease) {
@@ -234,87 +196,32 @@ public final class LeasesView extends BorderPane implements AutoCloseable {
                 || lease.keys().stream().anyMatch(key -> key.toString().contains(text));
     }
 
-    private void show() {
-        isShowing = true;
-        Optional<List<Lease>> all = model.listedProperty().get().map(ClusterLeases.Listed::leases);
-        List<Lease> leases =
-                all.orElse(List.of()).stream().filter(this::matchesFilter).toList();
-        summary.setText(all.map(listed -> texts.get(
-                        "leases.summary",
-                        leases.size(),
-                        model.keptAliveProperty().get().size()))
-                .orElse(""));
-        if (!leases.equals(table.getItems())) {
-            table.getItems().setAll(leases);
-        }
-        Optional<Lease> selectedLease = model.selectedProperty()
-                .get()
-                .flatMap(id -> leases.stream().filter(one -> one.id() == id).findFirst());
-        if (!selectedLease.equals(selectedLease())) {
-            table.getSelectionModel().clearSelection();
-            selectedLease.ifPresent(table.getSelectionModel()::select);
-        }
-        isShowing = false;
-        Optional<Long> id = selectedLease.map(Lease::id);
-        if (!id.equals(shown)) {
-            shown = id;
-            selectedLease.ifPresent(table::scrollTo);
-        }
-        showDetails();
-        showNote();
+    private boolean isKeptAlive(Lease lease) {
+        return model.keptAliveProperty().get().contains(lease.id());
     }
 
-    private void showDetails() {
-        Optional<Lease> lease = selectedLease();
-        selected.setText(
-                lease.map(one -> texts.get("leases.selected", one.name())).orElseGet(() -> texts.get("leases.keys")));
-        noKeys.setText(texts.get(lease.isPresent() ? "leases.keys.none" : "leases.select"));
-        List<Key> names = lease.map(Lease::keys).orElse(List.of());
-        if (!names.equals(keys.getItems())) {
-            keys.getItems().setAll(names);
-        }
-        keep.setDisable(isReadOnly || lease.isEmpty());
-        copy.setDisable(lease.isEmpty());
-        revoke.setDisable(isReadOnly || lease.isEmpty());
-        keep.setSelected(lease.filter(one -> model.keptAliveProperty().get().contains(one.id()))
-                .isPresent());
+    private Duration remaining(Lease lease) {
+        return Duration.between(page.context().clock().instant(), lease.expiration());
     }
 
-    private void showNote() {
-        Optional<EtcdException> reason = model.problemProperty().get();
-        Optional<ClusterLeases.Listed> listed = model.listedProperty().get();
-        int omitted = listed.map(ClusterLeases.Listed::omitted).orElse(0);
-        empty.display(
-                Icon.CLOCK,
-                texts.get(listed.isPresent() ? "leases.none.title" : "leases.title"),
-                reason.map(this::message)
-                        .orElse(texts.get(listed.isPresent() ? "leases.none.sentence" : "tree.loading")));
-        boolean isEmpty = listed.filter(all -> !all.leases().isEmpty()).isEmpty();
-        if (!isEmpty) {
-            empty.display(Icon.FILTER, texts.get("leases.noMatch"), texts.get("leases.noMatch.sentence"));
-        }
-        note.setText(reason.filter(_ -> !isEmpty)
-                .map(this::message)
-                .orElse(omitted > 0 ? texts.get("leases.leftOut", omitted) : ""));
-        Nodes.show(note, !note.getText().isEmpty());
+    private String timeLeft(Lease lease) {
+        return isKeptAlive(lease) ? ui.text("kept") : Durations.text(remaining(lease));
     }
 
-    private String message(EtcdException reason) {
-        return reason instanceof UnexpectedReplyException reply && reply.httpStatus() == NOT_IMPLEMENTED
-                ? texts.get("leases.unknown")
-                : failureMessages.apply(reason);
+    private void drawTimeLeft(Labeled cell, Lease lease) {
+        ProgressBar bar = (ProgressBar) cell.getProperties().computeIfAbsent("bar", _ -> new ProgressBar(0));
+        double share = (double) remaining(lease).toSeconds()
+                / Math.max(1, lease.granted().toSeconds());
+        bar.setProgress(isKeptAlive(lease) ? 1 : Math.clamp(share, 0, 1));
+        Nodes.style(cell, "lease-left", true);
+        cell.setGraphic(bar);
     }
 
-    /** Shows a key by its full name. */
-    private final class KeyCell extends ListCell<Key> {
-        KeyCell() {
-            setOnMouseClicked(_ -> Optional.ofNullable(getItem()).ifPresent(actions::reveal));
-        }
-
-        @Override
-        protected void updateItem(Key key, boolean isEmpty) {
-            super.updateItem(key, isEmpty);
-            setText(isEmpty || key == null ? null : key.toString());
-        }
+    private static String preview(Lease lease) {
+        String more = lease.keyCount() > MAX_PREVIEWED_KEYS ? ", \u2026" : "";
+        return lease.keys().stream()
+                .limit(MAX_PREVIEWED_KEYS)
+                .map(Key::toString)
+                .collect(Collectors.joining(", ", "", more));
     }
 }

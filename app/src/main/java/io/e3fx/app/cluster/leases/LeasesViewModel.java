@@ -1,15 +1,12 @@
 package io.e3fx.app.cluster.leases;
 
 import io.e3fx.app.session.ClusterLeases;
-import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Poll;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
-import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.util.Subscription;
 
 /** Polls a cluster's leases while they are on screen, and keeps leases alive on request. Confined to the FX thread. */
-public final class LeasesViewModel implements AutoCloseable {
+final class LeasesViewModel implements AutoCloseable {
 
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(1);
@@ -32,93 +30,40 @@ public final class LeasesViewModel implements AutoCloseable {
 
     private final ClusterLeases leases;
     private final Background background;
-    private final InstantSource clock;
-    private BiConsumer<? super Long, ? super Optional<EtcdException>> keepAliveStopped = (_, _) -> {};
-    private final Latest reading;
-    private final ReadOnlyObjectWrapper<Optional<ClusterLeases.Listed>> listed =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<EtcdException>> problem =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Optional<Long>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Set<Long>> keptAlive = new ReadOnlyObjectWrapper<>(Set.of());
-    private final ReadOnlyObjectWrapper<Instant> now;
+
+    private final BiConsumer<Long, Optional<EtcdException>> keepAliveStopped;
+    private final Poll<ClusterLeases.Listed> poll;
+    private final ObjectProperty<Set<Long>> keptAlive = new SimpleObjectProperty<>(Set.of());
     private final Map<Long, Subscription> renewals = new HashMap<>();
-    private Instant next = Instant.MIN;
-
-    public LeasesViewModel(ClusterLeases leases, Background background, InstantSource clock) {
-        this.leases = leases;
-        this.background = background;
-        this.clock = clock;
-        this.reading = new Latest(background);
-        this.now = new ReadOnlyObjectWrapper<>(clock.instant());
-    }
-
-    Scheduler scheduler() {
-        return background.scheduler();
-    }
 
     /**
-     * Sets the listener for keep-alives that stop unexpectedly. It receives the lease ID and the failure, which is
-     * empty if the lease no longer exists.
+     * Creates the model.
+     *
+     * @param keepAliveStopped is notified if a keep-alive stops unexpectedly, with no failure if the lease no longer exists
      */
-    public void onKeepAliveStopped(BiConsumer<? super Long, ? super Optional<EtcdException>> listener) {
-        keepAliveStopped = listener;
+    LeasesViewModel(
+            ClusterLeases leases, Background background, BiConsumer<Long, Optional<EtcdException>> keepAliveStopped) {
+        this.leases = leases;
+        this.background = background;
+        this.keepAliveStopped = keepAliveStopped;
+        poll = new Poll<>(background, this::pause, () -> leases::list);
     }
 
-    /** The leases as last read; empty before the first read. */
-    public ReadOnlyObjectProperty<Optional<ClusterLeases.Listed>> listedProperty() {
-        return listed.getReadOnlyProperty();
-    }
-
-    /** The failure of the last read, if any. */
-    public ReadOnlyObjectProperty<Optional<EtcdException>> problemProperty() {
-        return problem.getReadOnlyProperty();
-    }
-
-    /** The ID of the selected lease. */
-    public ReadOnlyObjectProperty<Optional<Long>> selectedProperty() {
-        return selected.getReadOnlyProperty();
+    Poll<ClusterLeases.Listed> poll() {
+        return poll;
     }
 
     /** The IDs of the leases that are kept alive. */
-    public ReadOnlyObjectProperty<Set<Long>> keptAliveProperty() {
-        return keptAlive.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Set<Long>> keptAliveProperty() {
+        return keptAlive;
     }
 
-    /** The time of the last {@link #tick()}. */
-    public ReadOnlyObjectProperty<Instant> nowProperty() {
-        return now.getReadOnlyProperty();
-    }
-
-    /** Reads the leases if a poll is due. Call it a few times per second while they are on screen. */
-    public void tick() {
-        now.set(clock.instant());
-        if (!now.get().isBefore(next)) {
-            read();
-        }
-    }
-
-    /** Selects a lease, and refreshes the list if the lease is not in it yet. */
-    public void select(long id) {
-        selected.set(Optional.of(id));
-        if (leases().stream().noneMatch(lease -> lease.id() == id)) {
-            read();
-        }
-    }
-
-    /** Grants a lease and selects it. */
-    public void grant(Duration time, Runnable done, Consumer<EtcdException> failed) {
-        var _ = background.request(
-                () -> leases.grant(time),
-                id -> {
-                    select(id);
-                    done.run();
-                },
-                failed);
+    void grant(Duration time, Consumer<Long> done, Consumer<EtcdException> failed) {
+        var _ = background.request(() -> leases.grant(time), done, failed);
     }
 
     /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
-    public void keepAlive(long id) {
+    void keepAlive(long id) {
         if (!renewals.containsKey(id)) {
             renewals.put(
                     id,
@@ -139,12 +84,12 @@ public final class LeasesViewModel implements AutoCloseable {
     }
 
     /** Stops renewing a lease, so that it can expire. */
-    public void release(long id) {
+    void release(long id) {
         Subscription renewal = renewals.remove(id);
         if (renewal != null) {
             renewal.unsubscribe();
             keptAlive.set(Set.copyOf(renewals.keySet()));
-            read();
+            poll.refresh();
         }
     }
 
@@ -153,7 +98,7 @@ public final class LeasesViewModel implements AutoCloseable {
      *
      * @param done receives the result of {@link ClusterLeases#revoke}
      */
-    public void revoke(Lease shown, Consumer<Optional<Lease>> done, Consumer<EtcdException> failed) {
+    void revoke(Lease shown, Consumer<Optional<Lease>> done, Consumer<EtcdException> failed) {
         boolean wasKeptAlive = keptAlive.get().contains(shown.id());
         release(shown.id());
         var _ = background.request(
@@ -172,39 +117,23 @@ public final class LeasesViewModel implements AutoCloseable {
         if (resumesRenewal) {
             keepAlive(lease.id());
         }
-        read();
+        poll.refresh();
     }
 
     @Override
     public void close() {
-        reading.cancel();
+        poll.close();
         renewals.values().forEach(Subscription::unsubscribe);
         renewals.clear();
     }
 
-    private List<Lease> leases() {
-        return listed.get().map(ClusterLeases.Listed::leases).orElse(List.of());
-    }
-
-    private void read() {
-        next = Instant.MAX;
-        Instant startedAt = clock.instant();
-        reading.request(
-                () -> Polling.read(leases::list),
-                found -> show(Optional.of(found), Optional.empty(), startedAt),
-                failure -> show(listed.get(), Optional.of(failure), startedAt));
-    }
-
-    private void show(Optional<ClusterLeases.Listed> found, Optional<EtcdException> failure, Instant startedAt) {
-        Instant end = clock.instant();
-        now.set(end);
-        problem.set(failure);
-        listed.set(found);
-        next = end.plus(pause(end, Duration.between(startedAt, end)));
+    List<Lease> leases() {
+        return poll.valueProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of());
     }
 
     /** Polls sooner when a lease is about to expire, because it may be renewed. */
-    private Duration pause(Instant end, Duration taken) {
+    private Duration pause(Duration taken) {
+        Instant end = background.scheduler().instant();
         Duration rest = max(MIN_POLL_INTERVAL, taken.multipliedBy(IDLE_FACTOR));
         Duration soonest = leases().stream()
                 .map(lease -> Duration.between(end, lease.expiration()).dividedBy(2))

@@ -1,7 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.health.HealthViewModel;
-import io.e3fx.app.cluster.leases.LeasesViewModel;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
@@ -66,7 +65,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final HealthViewModel health;
     private final RequestsViewModel requests;
     private final InstantSource leaseClock;
-    private final Optional<LeasesViewModel> leases;
+
     private final Optional<LogsViewModel> logs;
     private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
     private final ReadOnlyObjectWrapper<ConnectionStatus> status =
@@ -97,7 +96,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.add(members.clusterProperty().subscribe(checkHealth));
         subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
-        leases = session.leases().map(all -> new LeasesViewModel(all, context.background(), leaseClock));
+
         logs = memberActions instanceof LocalViewModel local
                 ? Optional.of(new LogsViewModel(local, context.background()))
                 : Optional.empty();
@@ -200,11 +199,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** The request log. */
     public RequestsViewModel requests() {
         return requests;
-    }
-
-    /** The leases; empty if the API does not support them. */
-    public Optional<LeasesViewModel> leases() {
-        return leases;
     }
 
     /** The clock that schedules lease polls. It is fixed for a snapshot, so each lease is read only once. */

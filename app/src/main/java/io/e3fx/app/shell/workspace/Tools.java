@@ -73,7 +73,7 @@ public final class Tools {
                     (page, of, reads) -> new MemberComparisonTool(page, of.members(), reads)),
             Kind.ofCluster(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
             Kind.ofCluster(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
-            Kind.of(LeasesTool.COMMANDS, (page, of) -> new LeasesTool(page, of.leases())),
+            Kind.of(LeasesTool.COMMANDS, (page, _) -> new LeasesTool(page)),
             Kind.needing(
                     KeyspaceSession::accounts,
                     AccountsTool.COMMANDS,

@@ -338,8 +338,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void showLease(long id) {
-        cluster.leases().ifPresent(leases -> leases.select(id));
-        commands.run(LeasesTool.OPEN);
+        LeasesTool.show(panes, id);
     }
 
     private void register(PagesHost host) {

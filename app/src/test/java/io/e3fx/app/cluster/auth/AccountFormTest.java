@@ -88,6 +88,20 @@ class AccountFormTest {
     }
 
     @Test
+    void newUserGetsPrefixThroughUnusedRoleAndNothingForEmptyPrefix() {
+        Accounts taken = new Accounts(false, Accounts.Scope.ALL, List.of(), List.of(new Role("bob-role", List.of())));
+        AccountSelection now =
+                new AccountSelection(Optional.of(taken), Optional.empty(), false, Optional.empty(), Optional.empty());
+        assertThat(form("bob", "x", "x", APP.keys()).changes(Action.ADD_USER, now))
+                .endsWith(
+                        new AccountChange.AddRole("bob-role-2"),
+                        new AccountChange.GrantPermission("bob-role-2", APP),
+                        new AccountChange.GrantRole("bob", "bob-role-2"));
+        assertThat(form("bob", "x", "x", new Keys.Prefix(Bytes.EMPTY)).changes(Action.ADD_USER, now))
+                .noneMatch(AccountChange.GrantPermission.class::isInstance);
+    }
+
+    @Test
     void toStringOmitsPassword() {
         AccountForm form = form("bob", "s3cret", "s3cret", APP.keys());
         AccountSelection nothing = AccountSelection.initial(Optional.empty());

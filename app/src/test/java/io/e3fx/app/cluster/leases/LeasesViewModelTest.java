@@ -6,45 +6,70 @@ import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.FakeLeases;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
-import io.e3fx.client.transport.Scheduler;
+import io.e3fx.testkit.VirtualScheduler;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class LeasesViewModelTest {
 
-    private static final Instant START = Instant.EPOCH;
+    @AutoClose
+    private final VirtualScheduler clock = new VirtualScheduler();
 
+    private final Instant start = clock.instant();
     private final FakeLeases cluster = new FakeLeases();
-    private final Deque<Runnable> work = new ArrayDeque<>();
+    private final Queue<Runnable> pulses = new ConcurrentLinkedQueue<>();
     private final List<String> ended = new ArrayList<>();
-    private Instant now = START;
     private final LeasesViewModel model = new LeasesViewModel(
-            cluster.leases(), new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)), () -> now);
+            cluster.leases(clock),
+            new Background(clock.executor("test"), new FxMailbox(clock, pulses::add)),
+            (id, reason) -> ended.add(id + " " + reason.isPresent()));
 
-    @BeforeEach
-    void listen() {
-        model.onKeepAliveStopped((id, reason) -> ended.add(id + " " + reason.isPresent()));
+    @Test
+    void explainsWhenMemberCannotListLeases() {
+        cluster.simulateOldVersion();
+        tickAt(0);
+        assertThat(LeasesView.describe(model.poll().failureProperty().get().orElseThrow(), Texts.load()))
+                .contains("3.3");
+    }
+
+    @Test
+    void pollsOnlyWhileActiveAndUntilClosed() {
+        tickAt(0);
+        model.poll().activeProperty().set(false);
+        cluster.put(7, start.plusSeconds(600));
+        clock.advance(Duration.ofSeconds(60));
+        work();
+        assertThat(listed()).isEmpty();
+        tickAt(60);
+        assertThat(listed()).containsExactly(7L);
+        model.close();
+        cluster.remove(7);
+        model.poll().refresh();
+        tickAt(120);
+        assertThat(listed()).containsExactly(7L);
     }
 
     @Test
     void pollsPeriodicallyAndBeforeLeaseExpires() {
-        cluster.put(7, START.plusSeconds(60), "/a");
+        cluster.put(7, start.plusSeconds(60), "/a");
         tickAt(0);
         assertThat(listed()).containsExactly(7L);
-        cluster.put(8, START.plusSeconds(9));
+        cluster.put(8, start.plusSeconds(9));
         tickAt(4);
         assertThat(listed()).containsExactly(7L);
         tickAt(5);
         assertThat(listed()).containsExactly(7L, 8L);
-        cluster.put(9, START.plusSeconds(60));
+        cluster.put(9, start.plusSeconds(60));
         tickAt(6);
         assertThat(listed()).containsExactly(7L, 8L);
         tickAt(7);
@@ -53,20 +78,20 @@ class LeasesViewModelTest {
 
     @Test
     void keepsLastListWhenClusterIsUnreachable() {
-        cluster.put(7, START.plusSeconds(60));
+        cluster.put(7, start.plusSeconds(60));
         tickAt(0);
         cluster.loseResponses(1);
         tickAt(5);
-        assertThat(model.problemProperty().get()).isPresent();
+        assertThat(model.poll().failureProperty().get()).isPresent();
         assertThat(listed()).containsExactly(7L);
         tickAt(10);
-        assertThat(model.problemProperty().get()).isEmpty();
+        assertThat(model.poll().failureProperty().get()).isEmpty();
     }
 
     @Test
     void reportsOnlyUnexpectedKeepAliveStops() {
-        cluster.put(7, START.plusSeconds(60));
-        cluster.put(8, START.plusSeconds(60));
+        cluster.put(7, start.plusSeconds(60));
+        cluster.put(8, start.plusSeconds(60));
         model.keepAlive(7);
         model.keepAlive(8);
         assertThat(model.keptAliveProperty().get()).containsExactlyInAnyOrder(7L, 8L);
@@ -74,16 +99,17 @@ class LeasesViewModelTest {
         assertThat(model.keptAliveProperty().get()).containsExactly(8L);
         cluster.remove(8);
         work();
+        tickAt(20);
         assertThat(ended).containsExactly("8 false");
         assertThat(model.keptAliveProperty().get()).isEmpty();
     }
 
     @Test
     void doesNotRevokeLeaseWhoseKeysChanged() {
-        cluster.put(7, START.plusSeconds(60), "/a");
+        cluster.put(7, start.plusSeconds(60), "/a");
         tickAt(0);
-        Lease shown = model.listedProperty().get().orElseThrow().leases().getFirst();
-        cluster.put(7, START.plusSeconds(60), "/a", "/b");
+        Lease shown = model.poll().valueProperty().get().orElseThrow().leases().getFirst();
+        cluster.put(7, start.plusSeconds(60), "/a", "/b");
         List<Optional<Lease>> results = new ArrayList<>();
         model.revoke(shown, results::add, failure -> {
             throw new AssertionError(failure);
@@ -100,23 +126,20 @@ class LeasesViewModelTest {
     }
 
     private List<Long> listed() {
-        return model.listedProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of()).stream()
+        return model.poll().valueProperty().get().map(ClusterLeases.Listed::leases).orElse(List.of()).stream()
                 .map(Lease::id)
                 .toList();
     }
 
     private void tickAt(int second) {
-        now = START.plusSeconds(second);
-        model.tick();
+        model.poll().activeProperty().set(true);
+        clock.advance(Duration.between(clock.instant(), start.plusSeconds(second)));
         work();
     }
 
     private void work() {
-        while (!work.isEmpty()) {
-            work.remove().run();
-            // A task that is cancelled by its own callback interrupts this thread. Clear the flag, as an executor
-            // would.
-            var _ = Thread.interrupted();
+        for (clock.settle(); !pulses.isEmpty(); clock.settle()) {
+            pulses.remove().run();
         }
     }
 }

@@ -1,0 +1,179 @@
+package io.e3fx.app.cluster.auth;
+
+import io.e3fx.app.cluster.auth.AccountSelection.Action;
+import io.e3fx.app.cluster.auth.AccountSelection.Line;
+import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.auth.Permission;
+import io.e3fx.client.auth.Permission.Access;
+import io.e3fx.client.auth.Permission.Keys;
+import io.e3fx.client.auth.Role;
+import io.e3fx.client.auth.User;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.PasswordField;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
+
+/** The explanation and the input fields of a change to users, roles or authentication. */
+final class AccountFields {
+
+    private enum Kind {
+        PREFIX,
+        KEY,
+        RANGE
+    }
+
+    private final Page page;
+    private final Controls ui;
+    private final Form form;
+    private final AccountSelection selection;
+    private final TextField name = new TextField();
+    private final PasswordField password = new PasswordField();
+    private final PasswordField confirmation = new PasswordField();
+    private final List<CheckBox> roles = new ArrayList<>();
+    private final ComboBox<Kind> kind;
+    private final ComboBox<Access> access;
+    private final TextField first;
+    private final TextField end;
+
+    /** Adds the fields that the action needs to the form. */
+    AccountFields(Page page, Form form, Action action, AccountSelection selection) {
+        this.page = page;
+        this.form = form;
+        this.selection = selection;
+        ui = page.controls("accounts");
+        boolean hasRanges = page.cluster().session().has(Trait.RANGE_PERMISSIONS);
+        kind = ui.choice("keys", hasRanges ? List.of(Kind.values()) : List.of(Kind.PREFIX, Kind.KEY));
+        access = ui.choice("may", List.of(Access.READ_WRITE, Access.READ, Access.WRITE));
+        first = Nodes.grow(ui.input("first", ""));
+        end = Nodes.grow(ui.input("end", ui.text("end")));
+        ui.id("name", name);
+        switch (action) {
+            case ENABLE -> {
+                form.paragraph(
+                        ui.text(selection.known().user(Role.ROOT).isPresent() ? "ENABLE.root" : "ENABLE.noRoot"));
+                addNewPassword();
+            }
+            case SET_PASSWORD -> addNewPassword();
+            case SIGN_IN -> addSignIn();
+            case ADD_USER -> {
+                form.input(ui.text("name.user"), name);
+                addNewPassword();
+                addPrefix();
+                addRoles("roles.existing", List.of());
+            }
+            case SET_ROLES -> addRoles("roles", selection.user().orElseThrow().roles());
+            case ADD_ROLE -> {
+                form.input(ui.text("name.role"), name);
+                addPermission();
+            }
+            case GRANT -> {
+                form.focusing(first);
+                addPermission();
+            }
+            case REVOKE ->
+                form.paragraph(PermissionTexts.describe(
+                        selection.line().flatMap(Line::permission).orElseThrow(), ui.texts()));
+            case REMOVE_ROLE -> {
+                List<String> users = selection.usersOf(action.targetName(selection));
+                form.paragraph(ui.text("REMOVE_ROLE.users", users.size(), String.join(", ", users)));
+            }
+            case DISABLE, REMOVE_USER -> {}
+        }
+        form.check(() -> read().validate(action, selection.known()).map(violation -> ui.text("wrong." + violation)));
+    }
+
+    AccountForm read() {
+        Bytes start = Bytes.parse(first.getText());
+        Keys keys = switch (kind.getValue()) {
+            case KEY -> new Keys.Key(start);
+            case PREFIX -> new Keys.Prefix(start);
+            case RANGE -> new Keys.Range(start, Bytes.parse(end.getText()));
+        };
+        return new AccountForm(
+                name.getText().strip(),
+                password.getText(),
+                confirmation.getText(),
+                roles.stream()
+                        .filter(CheckBox::isSelected)
+                        .map(CheckBox::getText)
+                        .collect(Collectors.toSet()),
+                new Permission(keys, access.getValue()));
+    }
+
+    private void addSignIn() {
+        ConnectionStatus status = page.cluster().statusProperty().get();
+        Optional<String> rejected = selection.currentUser().filter(_ -> status.needsLogin());
+        name.setText(rejected.or(() -> selection.user().map(User::name)).orElse(""));
+        String reason = status.failure()
+                .filter(EtcdException::mayNeedLogin)
+                .map(failure -> failure.needsLogin() ? "problem.login" : "stale.denied.why")
+                .orElse("accounts.SIGN_IN.newTab");
+        form.paragraph(page.text(reason))
+                .input(ui.text("name.user"), name)
+                .input(ui.text("password"), ui.id("password", password))
+                .focusing(name.getText().isEmpty() ? name : password);
+    }
+
+    private void addNewPassword() {
+        form.input(ui.text("password"), ui.id("password", password))
+                .input(ui.text("again"), ui.id("again", confirmation));
+    }
+
+    /** etcd grants permissions only to roles, so the hint names the role that will be created. */
+    private void addPrefix() {
+        first.setPromptText(ui.text("prefix.prompt"));
+        first.setAccessibleText(ui.text("prefix"));
+        Label hint = Nodes.label("", "remark");
+        hint.textProperty()
+                .bind(name.textProperty()
+                        .map(user -> ui.text(
+                                "prefix.hint",
+                                AccountForm.ownRole(user.isBlank() ? "\u2026" : user.strip(), selection))));
+        form.input(ui.text("prefix"), Nodes.column("field", Nodes.row("connect-row", first, access), hint));
+    }
+
+    private void addRoles(String label, List<String> granted) {
+        for (Role role : selection.known().roles()) {
+            CheckBox box = new CheckBox(role.name());
+            box.setMnemonicParsing(false);
+            box.setSelected(granted.contains(role.name()));
+            roles.add(box);
+        }
+        if (!roles.isEmpty()) {
+            form.add(RequestDialog.field(ui.text(label), Nodes.flow(roles.toArray(Node[]::new))));
+        }
+    }
+
+    private void addPermission() {
+        KeyspaceSession session = page.cluster().session();
+        Key directory = page.cluster().selectedDirectory();
+        if (!directory.isRoot()) {
+            first.setText(directory.toString() + session.access().separator());
+        } else if (session.has(Trait.TEXT_PATHS)) {
+            first.setText(directory.toString());
+        }
+        kind.setMinWidth(Region.USE_PREF_SIZE);
+        kind.valueProperty().subscribe(now -> {
+            Nodes.show(end, now == Kind.RANGE);
+            first.setPromptText(now == Kind.PREFIX ? ui.text("keys.all") : "");
+        });
+        form.input(ui.text("keys"), Nodes.row("connect-row", kind, first, end)).input(ui.text("may"), access);
+    }
+}

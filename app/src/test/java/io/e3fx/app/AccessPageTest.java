@@ -1,0 +1,81 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.auth.Accounts;
+import io.e3fx.testkit.TestCluster;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+class AccessPageTest extends KitWindow {
+
+    @Test
+    void givesNewUserOnePrefixByKeyboard() {
+        openAsRoot(access(ApiVersion.V3));
+        driver.tabTo("#accounts-ADD_USER");
+        driver.press(KeyCode.SPACE);
+        driver.type("eve\tpw\tpw\t/eve/\n");
+        driver.expect("the new user is selected", () -> driver.shows("User eve"));
+        assertThat(driver.texts())
+                .contains("Prefix /eve/", "Read and write", "Roles: eve-role")
+                .doesNotContain("Prefix /app/");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void followsPermissionToItsRoleAndRevokesIt() {
+        openAsRoot(access(ApiVersion.V3));
+        assertThat(driver.texts()).contains("User bob", "Prefix /app/", "Read and write");
+        driver.click("#accounts-granted .hyperlink");
+        assertThat(driver.texts()).contains("Role bob", "Users: bob");
+        assertThat(driver.isUsable("#accounts-REVOKE")).isFalse();
+        driver.click("Prefix /app/");
+        driver.click("#accounts-REVOKE");
+        driver.click("#dialog-action");
+        driver.expect("no permission", () -> driver.shows("No permissions"));
+    }
+
+    @Test
+    void showsFullAccessForRootAndExplainsDisabledActions() {
+        openAsRoot(access(ApiVersion.V3));
+        assertThat(driver.count("#accounts-remark")).isZero();
+        driver.enter("#accounts-filter", "ROO");
+        assertThat(driver.texts()).contains("User root", "Full access");
+        assertThat(driver.isUsable("#accounts-REMOVE_USER")).isFalse();
+        assertThat(driver.showsPartly("The root user cannot be deleted")).isTrue();
+    }
+
+    @Test
+    void disablesChangesWhenReadOnly() {
+        openAsRoot(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        assertThat(driver.isUsable("#accounts-ADD_USER")).isFalse();
+        assertThat(driver.showsPartly("read-only, so users and roles")).isTrue();
+    }
+
+    @Test
+    void showsChangesAndKeepsSelection() {
+        cluster.addUser("ann", "/ann/");
+        openAsRoot(access(ApiVersion.V3));
+        driver.click("bob");
+        driver.click("#accounts-SET_ROLES");
+        driver.robot()
+                .clickOn((Node node) ->
+                        node instanceof CheckBox role && role.getText().equals("root"));
+        driver.click("#dialog-action");
+        driver.expect("both roles", () -> driver.shows("Roles: bob, root"));
+        assertThat(driver.isUsable("#accounts-SET_ROLES")).isTrue();
+    }
+
+    private void openAsRoot(ConnectionSettings access) {
+        cluster.addUser("bob", "/app/");
+        cluster.enableAuth();
+        open(access.as(TestCluster.ROOT, Accounts.UNKNOWN));
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT4);
+    }
+}

@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.tree.DirectoryLoads;
-import io.e3fx.app.keys.tree.Filter;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
@@ -74,8 +73,6 @@ final class KeyCell extends HBox {
 
         /** Returns the entry with its value preview and TTL filled in, if known. */
         TreeEntry complete(TreeEntry entry);
-
-        Filter filter();
     }
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
@@ -91,10 +88,7 @@ final class KeyCell extends HBox {
     private final IconView fold = new IconView(Icon.CHEVRON_RIGHT);
     private final StackPane arrow = new StackPane(fold);
     private final IconView glyph = new IconView(Icon.KEY);
-    private final Label before = Nodes.label("", "key-name");
-    private final Label match = Nodes.label("", "key-name", "key-match");
-    private final Label after = Nodes.label("", "key-name");
-    private final HBox name = new HBox();
+    private final Label name = Nodes.label("", "key-name");
     private final IconView star = new IconView(Icon.STAR);
     private final IconView bell = new IconView(Icon.BELL);
     private final Label draft = Nodes.label("\u25CF", "draft-dot");
@@ -118,11 +112,7 @@ final class KeyCell extends HBox {
         getStyleClass().add("key-cell");
         setAccessibleRole(AccessibleRole.TREE_ITEM);
         setAlignment(Pos.CENTER_LEFT);
-        name.setAlignment(Pos.CENTER_LEFT);
         name.setMinWidth(0);
-        before.setMinWidth(0);
-        match.setMinWidth(USE_PREF_SIZE);
-        after.setMinWidth(0);
         arrow.getStyleClass().add("key-arrow");
         badge.setMinWidth(USE_PREF_SIZE);
         draft.setMinWidth(USE_PREF_SIZE);
@@ -133,11 +123,11 @@ final class KeyCell extends HBox {
         HBox.setHgrow(preview, Priority.ALWAYS);
         cancel = Nodes.iconButton(Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
         cancel.setFocusTraversable(false);
-        before.textTruncatedProperty().subscribe(this::updateTooltip);
-        for (Node optionalNode : List.of(match, after, star, bell, draft, badge, cancel)) {
+        name.textTruncatedProperty().subscribe(this::updateTooltip);
+        for (Node optionalNode : List.of(star, bell, draft, badge, cancel)) {
             Nodes.show(optionalNode, false);
         }
-        Nodes.fill(name, before, match, after);
+
         Nodes.fill(this, indent, arrow, glyph, name, star, bell, draft, preview, badge, cancel);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
         addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
@@ -212,7 +202,7 @@ final class KeyCell extends HBox {
         fold.show(now.state() == TreeLine.State.OPEN ? Icon.CHEVRON_DOWN : Icon.CHEVRON_RIGHT);
         glyph.show(glyphOf(now));
         Nodes.show(cancel, now.row() instanceof TreeRow.Loading);
-        Nodes.style(before, "remark", !now.isNode());
+        Nodes.style(name, "remark", !now.isNode());
         Nodes.style(badge, "ttl", hasTtl());
         Nodes.show(draft, now.isNode() && host.hasDraft(now.key()));
         Nodes.show(star, now.isNode() && host.isBookmark(now.key()));
@@ -232,10 +222,7 @@ final class KeyCell extends HBox {
             time = Durations.text(
                     Duration.between(clock.instant(), entry.expiration().orElseThrow()));
         }
-        Optional<Filter.Span> span = host.filter().in(shownName);
-        int from = span.map(Filter.Span::from).orElse(shownName.length());
-        int to = span.map(Filter.Span::to).orElse(shownName.length());
-        showName(shownName.substring(0, from), shownName.substring(from, to), shownName.substring(to));
+        showName(shownName);
         preview.setText(entry.valuePreview());
         badge.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time.isEmpty() ? end : time);
         Nodes.show(badge, !badge.getText().isEmpty());
@@ -277,8 +264,7 @@ final class KeyCell extends HBox {
             case TreeRow.Nothing nothing ->
                 switch (nothing.reason()) {
                     case EMPTY -> texts.get("tree.empty");
-                    case FILTERED -> texts.get("tree.filtered");
-                    case FILTERED_SO_FAR -> texts.get("tree.filtered.soFar");
+
                     case CANCELLED -> texts.get("tree.cancelled");
                     case TOO_MANY -> texts.get("tree.tooMany", Texts.number(DirectoryLoads.MAX_CHILDREN));
                 };
@@ -286,7 +272,7 @@ final class KeyCell extends HBox {
             case TreeRow.Node node -> node.entry().name();
         };
         String rest = row instanceof TreeRow.Unreadable(var _, String problem) ? problem : "";
-        showName(title, "", "");
+        showName(title);
         preview.setText(rest);
         Nodes.show(badge, false);
         setAccessibleText(title + " " + rest);
@@ -325,20 +311,14 @@ final class KeyCell extends HBox {
         }
     }
 
-    private void showName(String start, String found, String rest) {
-        before.setText(start);
-        match.setText(found);
-        after.setText(rest);
-        Nodes.show(match, !found.isEmpty());
-        Nodes.show(after, !rest.isEmpty());
-        nameTooltip.ifPresent(tip -> tip.setText(start + found + rest));
+    private void showName(String text) {
+        name.setText(text);
+        nameTooltip.ifPresent(tip -> tip.setText(text));
     }
 
     private void updateTooltip(boolean isTruncated) {
         nameTooltip.ifPresent(tip -> Tooltip.uninstall(name, tip));
-        nameTooltip = isTruncated
-                ? Optional.of(new Tooltip(before.getText() + match.getText() + after.getText()))
-                : Optional.empty();
+        nameTooltip = isTruncated ? Optional.of(new Tooltip(name.getText())) : Optional.empty();
         nameTooltip.ifPresent(tip -> Tooltip.install(name, tip));
     }
 

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.browser;
 
-import io.e3fx.app.keys.tree.Filter;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.RowPreviews;
@@ -64,7 +63,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.linesProperty().subscribe(list::show));
         subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));
         subscriptions.add(model.subscribe((_, keys) -> flash(keys)));
-        subscriptions.add(model.filterProperty().subscribe(_ -> list.refresh()));
+
         subscriptions.add(model.previews()
                 .add(new RowPreviews.Viewport(
                         () -> list.showingCells().stream().flatMap(cell -> cell.entry().stream()), list::refresh)));
@@ -171,7 +170,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     private final class Cells implements KeyCell.Host {
         @Override
         public void toggle(Key directory) {
-            if (model.isShownOpen(directory)) {
+            if (model.isOpen(directory)) {
                 model.close(directory);
             } else {
                 model.open(directory);
@@ -265,11 +264,6 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public TreeEntry complete(TreeEntry entry) {
             return model.previews().complete(entry);
-        }
-
-        @Override
-        public Filter filter() {
-            return model.filter();
         }
     }
 }

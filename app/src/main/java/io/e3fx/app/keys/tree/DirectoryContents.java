@@ -8,23 +8,23 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Decides what to show under an expanded directory: its children (filtered, if a filter is set) or a placeholder row.
+ * Decides what to show under an expanded directory: its children or a placeholder row.
  * Confined to the FX thread.
  */
 final class DirectoryContents {
 
     private final Key top;
     private final Supplier<KeyTree> tree;
-    private final Filtering filtering;
+
     private final DirectoryLoads loads;
 
     /** Placeholder rows for directories that were not loaded. */
     private final Map<Key, TreeRow> placeholders = new HashMap<>();
 
-    DirectoryContents(Key top, Supplier<KeyTree> tree, Filtering filtering, DirectoryLoads loads) {
+    DirectoryContents(Key top, Supplier<KeyTree> tree, DirectoryLoads loads) {
         this.top = top;
         this.tree = tree;
-        this.filtering = filtering;
+
         this.loads = loads;
     }
 
@@ -47,12 +47,7 @@ final class DirectoryContents {
 
     /** The children of a directory that are shown; absent while they are not known. */
     Optional<Children> shown(Key directory) {
-        Optional<Children> all = tree.get().directory(directory).map(KeyTree.Directory::children);
-        return filtering
-                .result()
-                .map(result -> result.matched().children().getOrDefault(directory, Children.none()))
-                .filter(_ -> all.isPresent())
-                .or(() -> all);
+        return tree.get().directory(directory).map(KeyTree.Directory::children);
     }
 
     /** Returns the rows directly under the directory. */
@@ -67,20 +62,8 @@ final class DirectoryContents {
         if (!shown.get().isEmpty()) {
             return TreeLines.Contents.of(shown.get());
         }
-        boolean isEmpty = tree.get()
-                .directory(directory)
-                .map(loaded -> loaded.children().isEmpty())
-                .orElse(true);
-        return TreeLines.Contents.of(new TreeRow.Nothing(directory, isEmpty ? TreeRow.Reason.EMPTY : filteredReason()));
-    }
 
-    private TreeRow.Reason filteredReason() {
-        return filtering
-                        .result()
-                        .filter(result -> result.matched().unread() > 0)
-                        .isPresent()
-                ? TreeRow.Reason.FILTERED_SO_FAR
-                : TreeRow.Reason.FILTERED;
+        return TreeLines.Contents.of(new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY));
     }
 
     /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */

@@ -20,8 +20,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.beans.property.StringProperty;
 import javafx.util.Subscription;
 
 /**
@@ -46,9 +44,6 @@ public final class KeyTreeViewModel {
         EXTEND
     }
 
-    /** With more filter matches than this, their parent directories are not expanded automatically. */
-    static final int MAX_EXPANDED_MATCHES = 1000;
-
     /** Rows that scroll out of view within this time are not loaded. */
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
@@ -58,12 +53,12 @@ public final class KeyTreeViewModel {
     private final DirectoryLoads loads;
     private final Rereads rereads;
     private final RowPreviews previews;
-    private final Filtering filtering;
+
     private final DirectoryContents contents;
     private final ReadOnlyObjectWrapper<KeyTree> tree;
     private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
     private final TreeSelection selectionModel = new TreeSelection();
-    private final StringProperty filter = new SimpleStringProperty("");
+
     private final ExpandedDirectories expanded = new ExpandedDirectories();
 
     /** The directories that have not been reloaded since the last gap in the watch. */
@@ -103,9 +98,8 @@ public final class KeyTreeViewModel {
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
                 directory -> reread(
                         directory.key(), new Lookup(Optional.of(directory.asDirectory()), directory.modRevision())));
-        filtering = new Filtering(background, tree::get, this::filtered);
-        contents = new DirectoryContents(top, tree::get, filtering, loads);
-        filter.subscribe(filtering::set);
+
+        contents = new DirectoryContents(top, tree::get, loads);
     }
 
     /** The root of the displayed subtree. */
@@ -139,24 +133,15 @@ public final class KeyTreeViewModel {
 
     /** The selected keys and directories that still exist, sorted by path. */
     public List<Key> selectedKeys() {
+        if (!selectionModel.found().isEmpty()) {
+            return selectionModel.found().keySet().stream().sorted().toList();
+        }
         return tree.get().present(selectionModel.selectionProperty().get().keys());
-    }
-
-    /**
-     * The filter text. Only matching lines and their ancestors are shown. It matches names, or paths if it contains a
-     * slash.
-     */
-    public StringProperty filterProperty() {
-        return filter;
     }
 
     /** The values and TTLs of the visible rows. */
     public RowPreviews previews() {
         return previews;
-    }
-
-    public Filter filter() {
-        return filtering.filter();
     }
 
     /** Calls the listener at each change until the subscription ends. */
@@ -167,16 +152,25 @@ public final class KeyTreeViewModel {
 
     /** Whether there is a directory of this name, as far as is known. */
     public boolean isDirectory(Key path) {
-        return path.equals(top)
-                || tree.get().entry(path).map(TreeEntry::isDirectory).orElse(false);
+        return path.equals(top) || entry(path).map(TreeEntry::isDirectory).orElse(false);
     }
 
     /** The directory at this path; absent if it does not exist or is not known yet. */
     public Optional<KeyNode> knownDirectory(Key path) {
-        Optional<TreeEntry> entry = path.equals(top)
-                ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0))
-                : tree.get().entry(path);
+        Optional<TreeEntry> entry =
+                path.equals(top) ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0)) : entry(path);
         return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
+    }
+
+    private Optional<TreeEntry> entry(Key path) {
+        return tree.get()
+                .entry(path)
+                .or(() -> Optional.ofNullable(selectionModel.found().get(path)));
+    }
+
+    /** Selects search results without loading their directories, and shows one of them beside the tree. */
+    public void selectFound(List<TreeEntry> entries, Key shown) {
+        selectionModel.selectFound(entries, shown);
     }
 
     public void select(Optional<Key> key) {
@@ -216,11 +210,6 @@ public final class KeyTreeViewModel {
             open.addAll(expanded.in(open.get(i)));
         }
         return open;
-    }
-
-    /** Whether the children of the directory are visible: it is open, or the filter has opened it. */
-    public boolean isShownOpen(Key directory) {
-        return expanded.isShownOpen(directory);
     }
 
     /** Retries the failed or cancelled load that a placeholder row reports. */
@@ -443,19 +432,9 @@ public final class KeyTreeViewModel {
         }
     }
 
-    private void filtered() {
-        expanded.openForFilter(filtering
-                .result()
-                .map(Filtering.Result::matched)
-                .filter(left -> left.matches() <= MAX_EXPANDED_MATCHES)
-                .map(Filter.Matches::leading)
-                .orElse(Set.of()));
-        showLines();
-    }
-
     private void changed(Set<Key> directories, Set<Key> keys) {
         updateFreshness();
-        filtering.treeChanged();
+
         showLines();
         List.copyOf(listeners).forEach(listener -> listener.changed(directories, keys));
     }

@@ -45,10 +45,7 @@ public sealed interface TreeRow {
     enum Reason {
         /** There are no visible children. */
         EMPTY,
-        /** No child matches the filter. */
-        FILTERED,
-        /** Nothing loaded matches the filter, but some directories have not been loaded. */
-        FILTERED_SO_FAR,
+
         /** Loading was cancelled. Activating the line retries. */
         CANCELLED,
         /** The directory has more than {@link DirectoryLoads#MAX_CHILDREN} children. */

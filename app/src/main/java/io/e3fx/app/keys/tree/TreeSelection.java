@@ -2,8 +2,11 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.keys.tree.KeyTreeViewModel.SelectMode;
 import io.e3fx.client.Key;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -12,6 +15,19 @@ final class TreeSelection {
 
     private final ReadOnlyObjectWrapper<Selection> selection = new ReadOnlyObjectWrapper<>(Selection.none());
     private final ReadOnlyObjectWrapper<Optional<Key>> selected = new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    private Map<Key, TreeEntry> found = Map.of();
+
+    /** The selected search results; empty if the selection was made in the tree. */
+    Map<Key, TreeEntry> found() {
+        return found;
+    }
+
+    void selectFound(List<TreeEntry> entries, Key shown) {
+        found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
+        selected.set(Optional.of(shown));
+        selection.set(new Selection(Optional.of(LineId.of(shown)), Optional.empty(), found.keySet(), 0));
+    }
 
     /** The most recently selected path. */
     ReadOnlyObjectProperty<Optional<Key>> selectedProperty() {
@@ -25,12 +41,14 @@ final class TreeSelection {
 
     /** Selects only this path. */
     void select(Optional<Key> key) {
+        found = Map.of();
         selected.set(key);
         selection.set(key.map(Selection::only).orElse(Selection.none()));
     }
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
     void selectLine(LineId id, SelectMode how, TreeLines lines) {
+        found = Map.of();
         Selection before = selection.get();
         Selection next = switch (how) {
             case EXTEND -> before.extendedTo(id, lines);

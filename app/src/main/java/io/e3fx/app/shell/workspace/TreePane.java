@@ -173,7 +173,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         filter.setRight(clear);
         Nodes.shownWhen(clear, filter.textProperty().isNotEmpty());
         HBox.setHgrow(filter, Priority.ALWAYS);
-        model.filterProperty().bind(filter.textProperty().map(text -> text.startsWith("/") ? text.substring(1) : text));
+
         filter.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER && filter.getText().startsWith("/")) {
                 String typed = filter.getText();

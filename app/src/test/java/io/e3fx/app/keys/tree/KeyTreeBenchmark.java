@@ -155,13 +155,6 @@ class KeyTreeBenchmark {
         Stalls storm = meter.stop();
         print(EVENTS_PER_SECOND + " events each second in it", storm);
 
-        meter = StallMeter.start();
-        robot.interact(() -> model.filterProperty().set("k000042"));
-        await("the filter", () -> model.linesProperty().get().size() < 20);
-        robot.interact(() -> model.filterProperty().set(""));
-        Stalls filtering = meter.stop();
-        print("filtering it", filtering);
-
         Stalls selecting = selecting(robot);
         meter = StallMeter.start();
         robot.interact(() -> table.show(Key.of("/big")));
@@ -174,7 +167,7 @@ class KeyTreeBenchmark {
         Stalls tableStorm = meter.stop();
         print("the events again, with the table in sight", tableStorm);
         assertThat(loading.longest().toMillis()).isLessThan(LOADING_GOAL_MILLIS);
-        assertGoal(moving, storm, filtering, selecting, tabling, tableStorm);
+        assertGoal(moving, storm, selecting, tabling, tableStorm);
     }
 
     private Stalls moving(FxRobot robot, String from) {

@@ -21,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -183,51 +182,6 @@ class KeyTreeViewModelTest {
         model.open(Key.of("/d"));
         model.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/d"))));
         assertThat(model.isOpen(Key.of("/d"))).isFalse();
-    }
-
-    @Test
-    void showsPlaceholderWhenFilterMatchesNothing() {
-        keys.put("/a", "1");
-        model.open(Key.ROOT);
-        model.filterProperty().set("zzz");
-        assertThat(model.linesProperty().get().get(1).row())
-                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.FILTERED));
-        assertThat(model.selectedProperty().get()).isEqualTo(Optional.empty());
-    }
-
-    @Test
-    void filterReportsUnloadedDirectories() {
-        keys.put("/closed/wanted", "1");
-        model.open(Key.ROOT);
-        model.filterProperty().set("want");
-        assertThat(model.linesProperty().get().get(1).row())
-                .isEqualTo(new TreeRow.Nothing(Key.ROOT, TreeRow.Reason.FILTERED_SO_FAR));
-        model.ensureLoaded(Key.of("/closed"));
-        assertThat(lines(model)).contains("/closed/wanted");
-    }
-
-    @Test
-    void filterExpandsPathsToMatchesTemporarily() {
-        keys.put("/d/e/Wanted", "1");
-        keys.put("/d/other", "1");
-        model.reveal(Key.of("/d/e/Wanted"));
-        model.closeAll(Key.of("/d"));
-        assertThat(lines(model)).containsExactly("/", "/d");
-        model.filterProperty().set("want");
-        assertThat(lines(model)).containsExactly("/", "/d", "/d/e", "/d/e/Wanted");
-        model.accept(List.of(new WatchUpdate.Changed(keys.put("/d/wanted too", "2"))));
-        assertThat(lines(model)).contains("/d/wanted too");
-        model.filterProperty().set("");
-        assertThat(lines(model)).containsExactly("/", "/d");
-    }
-
-    @Test
-    void matchingDirectoryShowsAllContents() {
-        keys.put("/wanted/e/a", "1");
-        keys.put("/other", "1");
-        model.reveal(Key.of("/wanted/e/a"));
-        model.filterProperty().set("want");
-        assertThat(lines(model)).containsExactly("/", "/wanted", "/wanted/e", "/wanted/e/a");
     }
 
     @Test

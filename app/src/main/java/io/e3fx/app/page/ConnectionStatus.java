@@ -88,7 +88,7 @@ public record ConnectionStatus(
                 new ConnectionStatus(
                         State.LIVE, Optional.of(live.endpoint()), live.etcdIndex(), Optional.empty(), Optional.empty());
             case WatchUpdate.Changed changed ->
-                new ConnectionStatus(state, endpoint, changed.event().node().modRevision(), since, failure);
+                new ConnectionStatus(state, endpoint, changed.event().revision(), since, failure);
             case WatchUpdate.Reload reload -> new ConnectionStatus(state, endpoint, reload.etcdIndex(), since, failure);
             case WatchUpdate.Stale stale ->
                 new ConnectionStatus(

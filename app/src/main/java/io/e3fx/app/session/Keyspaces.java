@@ -202,7 +202,7 @@ public final class Keyspaces implements AutoCloseable {
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> {
                     if (event.isDelete() || event.prevNode().isEmpty()) {
-                        changedIndex.accumulateAndGet(event.node().modRevision(), Math::max);
+                        changedIndex.accumulateAndGet(event.revision(), Math::max);
                     }
                 }
                 case WatchUpdate.Reload reload -> changedIndex.set(reload.etcdIndex());

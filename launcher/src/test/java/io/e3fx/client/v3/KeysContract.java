@@ -193,6 +193,26 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
+    default void keyKeepsItsModRevisionWhenItsDirectoryDisappears() throws Exception {
+        V3Client client = connect();
+        Key key = Key.of("/uncovered");
+        Event written = Writes.applied(client, Write.put(key, Bytes.of("1"), Ttl.NONE));
+        put(client, "/uncovered/below", "2");
+        list(client, "/");
+        try (WatchStream watch = client.follow(Key.ROOT, 0)) {
+            Event deleted = Writes.applied(client, Write.delete(key.child("below")));
+            assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/below");
+            assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/");
+            Event uncovered = watch.next().orElseThrow();
+            assertThat(uncovered.node().modRevision()).isEqualTo(written.node().modRevision());
+            assertThat(uncovered.revision()).isEqualTo(deleted.revision());
+            Writes.applied(
+                    client,
+                    new Write.Delete(key, Guard.modRevision(uncovered.node().modRevision())));
+        }
+    }
+
+    @Test
     default void membersReportTheirRoles() throws Exception {
         V3Client client = connect();
         assertThat(client.members().value()).hasSize(3).allMatch(one -> !one.isUnstarted());

@@ -23,7 +23,7 @@ final class EventRing {
 
     private record Id(long modRevision, Bytes key) {
         static Id of(Event event) {
-            return new Id(event.node().modRevision(), event.node().key().bytes());
+            return new Id(event.revision(), event.node().key().bytes());
         }
     }
 

@@ -161,13 +161,12 @@ public final class EventsTool implements EventsView.Actions, Tool {
         return isOwn(event)
                 || page.host().clusters().stream()
                         .filter(other -> other.session().hasSameKeys(cluster.session()))
-                        .anyMatch(other ->
-                                other.isOwn(event.node().key(), event.node().modRevision()));
+                        .anyMatch(other -> other.isOwn(event.node().key(), event.revision()));
     }
 
     @Override
     public boolean isOwn(Event event) {
-        return cluster.isOwn(event.node().key(), event.node().modRevision());
+        return cluster.isOwn(event.node().key(), event.revision());
     }
 
     @Override

@@ -189,8 +189,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
                         90,
                         seen -> seen.seenAt().map(TIME::format).orElseGet(() -> texts.get("events.earlier"))));
         table.getColumns()
-                .add(column(
-                        "index", 100, seen -> Texts.number(seen.event().node().modRevision())));
+                .add(column("index", 100, seen -> Texts.number(seen.event().revision())));
         TableColumn<ObservedEvent, String> kind = column("kind", 115, seen -> texts.get("events." + seen.kind()));
         kind.setCellFactory(_ -> new KindCell());
         table.getColumns().add(kind);
@@ -274,9 +273,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
         Nodes.show(hint, !hasValue);
         if (hasValue) {
             comparison.show(
-                    texts.get(
-                            "events.compare",
-                            Texts.number(event.orElseThrow().node().modRevision())),
+                    texts.get("events.compare", Texts.number(event.orElseThrow().revision())),
                     before.orElse(Bytes.EMPTY),
                     after.orElse(Bytes.EMPTY));
         }

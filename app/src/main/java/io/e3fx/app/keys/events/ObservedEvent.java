@@ -35,6 +35,6 @@ public record ObservedEvent(Event event, Optional<Instant> seenAt) {
                 ? event.node().createRevision() > 0
                 : event.isDelete()
                         || event.prevNode().isPresent()
-                        || event.node().createRevision() == event.node().modRevision();
+                        || event.node().createRevision() == event.revision();
     }
 }

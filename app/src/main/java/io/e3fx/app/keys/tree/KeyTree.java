@@ -42,17 +42,13 @@ public final class KeyTree {
     public record Step(KeyTree tree, Set<Key> directories, Set<Key> keys) {}
 
     /** The parts of an event that the tree uses. */
-    private record Change(TreeEntry entry, boolean isRemoval) {
+    private record Change(TreeEntry entry, boolean isRemoval, long revision) {
         static Change of(Event event) {
-            return new Change(TreeEntry.of(event.node()), event.isDelete());
+            return new Change(TreeEntry.of(event.node()), event.isDelete(), event.revision());
         }
 
         Key key() {
             return entry.key();
-        }
-
-        long modRevision() {
-            return entry.modRevision();
         }
 
         /**
@@ -60,7 +56,7 @@ public final class KeyTree {
          */
         boolean supersedes(TreeEntry row) {
             boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
-            return row.modRevision() < modRevision() || (row.modRevision() == modRevision() && becomesDirectory);
+            return row.modRevision() < revision || (row.modRevision() == revision && becomesDirectory);
         }
     }
 
@@ -244,7 +240,7 @@ public final class KeyTree {
     /** Whether an event after the given index affected the key or its descendants. */
     private boolean isSuperseded(Key key, long etcdIndex) {
         return recent.stream()
-                .anyMatch(change -> change.modRevision() > etcdIndex
+                .anyMatch(change -> change.revision() > etcdIndex
                         && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
     }
 
@@ -274,7 +270,7 @@ public final class KeyTree {
             Directory directory = directories.get(path);
             Key key = change.key();
             boolean isBelow = !key.equals(path) && key.isAtOrBelow(path);
-            if (directory == null || change.modRevision() < directory.etcdIndex() || !isBelow) {
+            if (directory == null || change.revision() < directory.etcdIndex() || !isBelow) {
                 return false;
             }
             Key child = key.childOf(path);
@@ -293,9 +289,9 @@ public final class KeyTree {
             } else if (!isDeeper) {
                 next = children.plus(change.entry());
             } else {
-                next = children.plus(TreeEntry.directory(child, change.modRevision()));
+                next = children.plus(TreeEntry.directory(child, change.revision()));
             }
-            put(path, new Directory(change.modRevision(), next));
+            put(path, new Directory(change.revision(), next));
             return true;
         }
 
@@ -303,7 +299,7 @@ public final class KeyTree {
         void dropStale(Change change) {
             boolean directoryIsGone = change.isRemoval() || !change.entry().isDirectory();
             Directory loaded = directories.get(change.key());
-            if (directoryIsGone && loaded != null && loaded.etcdIndex() < change.modRevision()) {
+            if (directoryIsGone && loaded != null && loaded.etcdIndex() < change.revision()) {
                 forget(change.key());
             }
         }

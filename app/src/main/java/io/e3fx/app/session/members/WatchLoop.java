@@ -252,8 +252,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     }
 
     private void publish(Event event) {
-        cluster.committed(event.node().modRevision());
-        nextIndex = event.node().modRevision() + 1;
+        cluster.committed(event.revision());
+        nextIndex = event.revision() + 1;
         sink.accept(new WatchUpdate.Changed(event));
     }
 

@@ -7,10 +7,12 @@ import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,15 @@ class KeyTreeTest {
                 .tree();
         assertThat(tree.entry(Key.of("/d"))).get().returns(false, TreeEntry::isDirectory);
         assertThat(tree.directory(Key.of("/d/e"))).isEmpty();
+    }
+
+    @Test
+    void olderKeyReappearsWhenItsDirectoryIsGone() {
+        KeyTree tree = loaded.apply(List.of(
+                        Event.delete(directory("/d", 11), Optional.empty()),
+                        set(key("/d", "v", 2)).at(11)))
+                .tree();
+        assertThat(tree.entry(Key.of("/d"))).get().returns(2L, TreeEntry::modRevision);
     }
 
     @Test

@@ -8,8 +8,14 @@ import java.util.Optional;
  * @param label the store's word for the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
  * @param prevNode the previous node, if one was replaced, updated or deleted
+ * @param revision the event's position in the watch. It is the node's mod revision, except for a key that reappears in the
+ *     tree because the directory of the same name is gone
  */
-public record Event(Type type, String label, KeyNode node, Optional<KeyNode> prevNode) {
+public record Event(Type type, String label, KeyNode node, Optional<KeyNode> prevNode, long revision) {
+
+    public Event(Type type, String label, KeyNode node, Optional<KeyNode> prevNode) {
+        this(type, label, node, prevNode, node.modRevision());
+    }
 
     /** The event types of the v3 API. */
     public enum Type {
@@ -44,6 +50,10 @@ public record Event(Type type, String label, KeyNode node, Optional<KeyNode> pre
     }
 
     public Event withNodes(KeyNode after, Optional<KeyNode> before) {
-        return new Event(type, label, after, before);
+        return new Event(type, label, after, before, revision);
+    }
+
+    public Event at(long position) {
+        return new Event(type, label, node, prevNode, position);
     }
 }

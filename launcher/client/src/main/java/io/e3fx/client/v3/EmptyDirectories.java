@@ -92,8 +92,7 @@ final class EmptyDirectories {
     }
 
     private static Event uncovered(Key path, KeyValue pair, long revision) {
-        KeyValue now = pair.toBuilder().setModRevision(revision).build();
-        return Event.put(Pairs.key(path, now), Optional.empty());
+        return Event.put(Pairs.key(path, pair), Optional.empty()).at(revision);
     }
 
     /** Reads the permitted parts of one range per directory. */

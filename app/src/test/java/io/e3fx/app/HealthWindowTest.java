@@ -13,6 +13,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.Listing;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
 import java.time.Duration;
@@ -31,7 +32,7 @@ class HealthWindowTest extends KitWindow {
 
         driver.robot().interact(() -> wiring.window().openRemote(access));
         KeyAccess keys = driver.workspace().cluster().access();
-        Future<KeyAccess.Lookup> forPlans = kit.clock().submit(() -> keys.read(Key.of("/app/who")));
+        Future<KeyAccess.Lookup> forPlans = kit.clock().submit(() -> keys.list(Key.of("/app/who"), Listing.NONE));
         var check = kit.clock().submit(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
         driver.advance(Duration.ofSeconds(20));
         assertThat(check.resultNow().failure()).contains(new ConnectionFinding.NoQuorum());

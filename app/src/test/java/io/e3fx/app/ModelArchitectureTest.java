@@ -1,15 +1,19 @@
 package io.e3fx.app;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.DirectoryWrite;
@@ -85,18 +89,49 @@ class ModelArchitectureTest {
             .resideInAPackage("..v2..");
 
     @ArchTest
+    static final ArchRule directoriesStayInV2ListingsAndTreeViews = noClasses()
+            .that()
+            .resideOutsideOfPackages("..v2..", "..app.keys.tree", "..app.keys.search", "..app.keys.events")
+            .and(not(named("KeyNode|DirectoryNode|Scan|Subtree")))
+            // Listings and watches derive the tree from v3 keys.
+            .and(not(named("V3Keys|DirectoryRead|ChangeStream|EmptyDirectories|Pairs")))
+            // The outcome of a prefix delete refers to the prefix.
+            .and(not(named("MutationRun|TxnPart|PlanRun")))
+            // Folders become directories and vice versa, and an export reports the directories that it loses.
+            .and(not(named("FileImportPlanner|OutgoingFiles|ExportSource")))
+            // These show a node of the tree.
+            .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
+            .and(not(named("DeleteDialog|PlanPane|PlanRows|ChangedDialog|EntryPane")))
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(DirectoryNode.class);
+
+    @ArchTest
     static final ArchRule plansDoNotCheckForDirectories = noClasses()
             .that()
             .resideInAPackage("io.e3fx.keyspace..")
             .and()
             .resideOutsideOfPackage("..v2..")
+            .should(ArchCondition.from(DescribedPredicate.<JavaClass>describe(
+                    "test the type of a node",
+                    type -> type.getInstanceofChecks().stream()
+                            .anyMatch(check -> check.getRawType().isAssignableTo(KeyNode.class)))));
+
+    @ArchTest
+    static final ArchRule flatCodeUsesOnlyEntries = noClasses()
+            .that()
+            .resideInAnyPackage("..keyspace.formats..", "..app.keys.drafts")
+            .or(named("RangeScan|Planner|KeyDifference|RecentVersions|DeletedValues|PastValue"))
             .should()
-            .accessTargetWhere(DescribedPredicate.describe(
-                    "it is KeyNode.isDirectory",
-                    access -> access.getTargetOwner().isEquivalentTo(KeyNode.class)
-                            && access.getName().equals("isDirectory")));
+            .dependOnClassesThat()
+            .belongToAnyOf(KeyNode.class);
 
     @ArchTest
     static final ArchRule keyspacePackagesHaveNoCycles =
             slices().matching("io.e3fx.keyspace.(*)..").should().beFreeOfCycles();
+
+    /** Matches by simple name, because most of these classes are package-private. Includes nested classes. */
+    private static DescribedPredicate<JavaClass> named(String names) {
+        return DescribedPredicate.describe(names, type -> type.getName().matches(".*\\.(" + names + ")(\\$.*)?"));
+    }
 }

@@ -192,7 +192,7 @@ class V3ConnectionIT {
         Session session = open(ConnectionSettings.of(Endpoint.parseList(proxy.url()))
                 .with(ApiVersion.V3)
                 .startingAt(Key.of("/a")));
-        assertThat(session.keys().read(Key.of("/a")).node()).isPresent();
+        assertThat(session.keys().findInTree(Key.of("/a"))).isPresent();
         session.start();
         next(WatchUpdate.Live.class);
         return proxy;
@@ -295,7 +295,7 @@ class V3ConnectionIT {
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
-        assertThat(session.keys().read(Key.ROOT).node()).isPresent();
+        assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
         return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()

@@ -25,6 +25,7 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -126,8 +127,8 @@ class V3ConnectionTest {
         Session session = openAs(PASSWORD);
         next(WatchUpdate.Live.class);
         assertThat(keys(session)).containsExactly("/a/k");
-        assertThat(session.keys().read(Key.of("/a/none")).node()).isEmpty();
-        assertThatThrownBy(() -> session.keys().read(Key.of("/b/k")))
+        assertThat(session.keys().findInTree(Key.of("/a/none"))).isEmpty();
+        assertThatThrownBy(() -> session.keys().list(Key.of("/b/k"), Listing.NONE))
                 .isInstanceOfSatisfying(
                         EtcdException.class,
                         failure -> assertThat(failure.reason()).isEqualTo(Reason.PERMISSION_DENIED));
@@ -149,7 +150,7 @@ class V3ConnectionTest {
         apply(new AccountChange.GrantPermission("u", reading("/b/")));
         // Setting a password invalidates the user's tokens.
         apply(new AccountChange.SetPassword(new Credentials("u", PASSWORD)));
-        assertThat(session.keys().read(Key.of("/a/k")).node()).isPresent();
+        assertThat(session.keys().findInTree(Key.of("/a/k"))).isPresent();
 
         assertThat(keys(session)).containsExactly("/a/k", "/b/k");
 
@@ -189,7 +190,8 @@ class V3ConnectionTest {
         assertThat(next(WatchUpdate.Stale.class).failure().needsLogin()).isTrue();
         for (int round = 0; round < 3; round++) {
             assertThat(Queues.take(kit, views).members()).isEmpty();
-            assertThatThrownBy(() -> session.keys().read(Key.of("/a/k"))).isInstanceOf(EtcdException.class);
+            assertThatThrownBy(() -> session.keys().list(Key.of("/a/k"), Listing.NONE))
+                    .isInstanceOf(EtcdException.class);
         }
 
         assertThat(requests).as("one login each for actions and polls").hasSize(2);
@@ -203,7 +205,7 @@ class V3ConnectionTest {
 
     private static List<String> keys(Session session) throws EtcdException, InterruptedException {
         // Refresh begins with a listing of the top directory.
-        assertThat(session.keys().read(Key.ROOT).node()).isPresent();
+        assertThat(session.keys().findInTree(Key.ROOT)).isPresent();
         return Subtree.read(session.keys(), Key.ROOT, OperationLimits.defaults().planned(), _ -> {}).keys().stream()
                 .map(KeyNode::key)
                 .sorted()

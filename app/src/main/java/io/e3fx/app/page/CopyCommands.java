@@ -6,6 +6,7 @@ import io.e3fx.app.format.ByteEncoding;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import java.util.List;
@@ -56,7 +57,8 @@ public record CopyCommands(Page page) {
                             shown.map(node -> node.flatMap(KeyNode::value).isPresent()))
                     .enableWhen(
                             lines.watch(),
-                            shown.map(node -> node.filter(KeyNode::isDirectory).isPresent()));
+                            shown.map(node ->
+                                    node.filter(DirectoryNode.class::isInstance).isPresent()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.e3fx.app.format.kubernetes.KubernetesObject;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
@@ -34,6 +35,13 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
+    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+        Optional<KeyNode> found = keys.get(key);
+        found.ifPresent(guard::observe);
+        return found;
+    }
+
+    @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         Lookup found = keys.list(directory, listing);
         found.node().ifPresent(guard::observe);
@@ -46,8 +54,8 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
-        List<KeyNode> nodes = keys.readAll(wanted);
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+        List<KeyEntry> nodes = keys.readAll(wanted);
         nodes.forEach(guard::observe);
         return nodes;
     }

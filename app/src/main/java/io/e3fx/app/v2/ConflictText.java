@@ -35,8 +35,7 @@ public record ConflictText(String name, Key subject) {
     private static Key firstMissing(KeyAccess keys, Key key) {
         Key missing = key;
         try {
-            while (!missing.parent().isRoot()
-                    && keys.read(missing.parent()).node().isEmpty()) {
+            while (!missing.parent().isRoot() && keys.get(missing.parent()).isEmpty()) {
                 missing = missing.parent();
             }
         } catch (EtcdException _) {

@@ -72,7 +72,7 @@ final class MaintenanceFeatures {
             try (SnapshotSession backup = SnapshotSession.open(file, Key.SLASH, cell.clock(), _ -> {})) {
                 Map<String, FlatKeys.Entry> keys = new HashMap<>();
                 for (KeyNode listed : ReadFeatures.expand(backup.keys(), Key.ROOT)) {
-                    KeyNode node = backup.keys().read(listed.key()).node().orElseThrow();
+                    KeyNode node = backup.keys().findInTree(listed.key()).orElseThrow();
                     assertThat(keys.put(FlatKeys.name(node.key()), FlatKeys.entry(node)))
                             .isNull();
                 }

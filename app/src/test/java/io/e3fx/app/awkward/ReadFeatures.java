@@ -14,6 +14,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyNode;
@@ -80,7 +81,7 @@ final class ReadFeatures {
         }
         List<KeyNode> expanded = new ArrayList<>();
         for (KeyNode child : children) {
-            expanded.addAll(child.isDirectory() ? expand(keys, child.key()) : List.of(child));
+            expanded.addAll(child instanceof DirectoryNode ? expand(keys, child.key()) : List.of(child));
         }
         return expanded;
     }

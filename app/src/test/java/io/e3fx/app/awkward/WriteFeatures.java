@@ -294,7 +294,7 @@ final class WriteFeatures {
     }
 
     private KeyNode read(Key key) throws EtcdException, InterruptedException {
-        return keys.read(key).node().orElseThrow();
+        return keys.findInTree(key).orElseThrow();
     }
 
     private Step task(KeyTally confirmed, Function<KeyAccess, Job> work) {

@@ -8,7 +8,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tls.TlsFiles;
@@ -54,14 +54,8 @@ class RequestTextTest {
 
     @Test
     void swapUsesPrevIndexAndKeepsRemainingTtl() {
-        KeyNode node = new KeyNode(
-                Key.of("/a"),
-                Optional.of(Bytes.of("0")),
-                false,
-                Optional.empty(),
-                Optional.of(Duration.ofSeconds(90)),
-                7,
-                7);
+        KeyEntry node = new KeyEntry(
+                Key.of("/a"), Optional.of(Bytes.of("0")), Optional.empty(), Optional.of(Duration.ofSeconds(90)), 7, 7);
         assertThat(TEXT.curl(KeyRequests.save(node, Bytes.of("1"))))
                 .isEqualTo("curl -L 'http://127.0.0.1:2379/v2/keys/a?prevIndex=7' -XPUT -d value=1 -d" + " ttl=90");
         assertThat(TEXT.etcdctl(KeyRequests.save(node, Bytes.of("1"))))

@@ -230,6 +230,6 @@ class V3LinesIT {
     }
 
     private Optional<KeyNode> node(String path) throws Exception {
-        return client.keys().read(Key.of(path)).node();
+        return client.keys().findInTree(Key.of(path));
     }
 }

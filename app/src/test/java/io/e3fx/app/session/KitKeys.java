@@ -161,7 +161,7 @@ public final class KitKeys extends RecordedKeys {
     }
 
     public Optional<KeyNode> node(String key) {
-        return unchecked(() -> otherKeys.read(Key.of(key))).node();
+        return unchecked(() -> otherKeys.findInTree(Key.of(key)));
     }
 
     public Optional<String> value(String key) {

@@ -90,7 +90,7 @@ class KubernetesGuardSamplingTest {
         assertThat(apply(keys, Mutation.of(new Write.DeletePrefix(Key.of("/d")))))
                 .singleElement()
                 .isInstanceOf(WriteOutcome.Rejected.class);
-        assertThat(keys.read(Key.of("/d/0")).node()).isPresent();
+        assertThat(keys.findInTree(Key.of("/d/0"))).isPresent();
     }
 
     @Test
@@ -115,7 +115,7 @@ class KubernetesGuardSamplingTest {
     void importedObjectsDoNotTriggerGuardMidImport() throws Exception {
         KeyAccess task = keys.withRetries(() -> false);
         assertThat(task.create(Key.of("/k/a"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
-        assertThat(keys.read(Key.of("/k/a")).node()).isPresent();
+        assertThat(keys.findInTree(Key.of("/k/a"))).isPresent();
 
         assertThat(task.create(Key.of("/k/b"), OBJECT, Ttl.NONE)).isInstanceOf(WriteOutcome.Applied.class);
         assertThat(keys.write(PUT)).isInstanceOf(WriteOutcome.Rejected.class);

@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
@@ -54,6 +55,12 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
+    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+        reads.add(key.toString());
+        return delegate().get(key);
+    }
+
+    @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         reads.add(directory.toString());
         return delegate().list(directory, listing);
@@ -67,7 +74,7 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return delegate().readAll(wanted);
     }
 

@@ -83,7 +83,7 @@ class SessionTest {
         session.start();
         awaitLive();
         KeyAccess keys = session.keys();
-        assertThat(keys.read(Key.of("/none")).node()).isEmpty();
+        assertThat(keys.findInTree(Key.of("/none"))).isEmpty();
         WriteOutcome created = keys.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE);
         long modRevision = ((WriteOutcome.Applied) created).event().node().modRevision();
         other.set("/k", "2");
@@ -156,7 +156,7 @@ class SessionTest {
                 .contains(new ConnectionFinding.StartDirectoryMissing("/app/none"));
         BlockingQueue<WatchUpdate> received = new LinkedBlockingQueue<>();
         try (Session here = new Session(all.startingAt(Key.of("/app")), received::add, _ -> {}, _ -> {})) {
-            assertThat(here.keys().read(Key.of("/app")).node()).isPresent();
+            assertThat(here.keys().findInTree(Key.of("/app"))).isPresent();
             here.start();
             here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
             WatchUpdate update = Queues.take(kit, received);

@@ -11,6 +11,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -93,7 +94,7 @@ class V2KeysTest {
 
     /** Reads a key from a server that sends the given response. */
     private static KeyAccess.Lookup read(String key, String response) throws Exception {
-        return callWithResponse(response, keys -> keys.read(Key.of(key)));
+        return callWithResponse(response, keys -> keys.list(Key.of(key), Listing.NONE));
     }
 
     private interface Call<T> {

@@ -10,7 +10,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
@@ -203,10 +203,9 @@ class ComparisonPlanTest {
     void v3KeyMayAlsoBeDirectory() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
         Differences result = planner().compareFile(file, naming(), "", Scope.SOURCE_ONLY);
-        List<KeyNode> wanted =
+        List<KeyEntry> wanted =
                 result.list().stream().map(one -> one.wanted().orElseThrow()).toList();
         assertThat(wanted)
-                .filteredOn(node -> !node.isDirectory())
                 .extracting(node -> node.key().bytes() + "=" + node.value().orElseThrow())
                 .containsExactlyInAnyOrder("d=3", "d/e=4");
     }

@@ -10,6 +10,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
@@ -66,9 +67,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
     void reportsTtlUntilKeyExpires() throws Exception {
         assertThat(keys.create(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(2)))
                 .isInstanceOf(WriteOutcome.Applied.class);
-        for (var found = keys.read(Key.of("/a")).node();
-                found.isPresent();
-                found = keys.read(Key.of("/a")).node()) {
+        for (var found = keys.findInTree(Key.of("/a")); found.isPresent(); found = keys.findInTree(Key.of("/a"))) {
             assertThat(found.get().ttl()).isPresent();
         }
     }
@@ -109,7 +108,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
         assertThat(task(Activity.WRITE).create(Key.of("/a"), Bytes.of("delayed value"), Ttl.NONE))
                 .isInstanceOf(WriteOutcome.Applied.class);
         assertThat(sent).hasValue(2);
-        assertThat(read("/a").version()).isOne();
+        assertThat(((KeyEntry) read("/a")).version()).isOne();
     }
 
     @Test
@@ -119,7 +118,7 @@ class RealEtcdV3WritesIT extends V3WritesScenarios {
                         Endpoint.parseList(limited.awaitServing().url())))) {
             keys = journaled(there);
             assertAllDone(run(restore(80, i -> "/d/" + i, 1, _ -> 0)), 80);
-            assertThat(keys.read(Key.of("/d")).node()).isPresent();
+            assertThat(keys.findInTree(Key.of("/d"))).isPresent();
 
             assertAllDone(run(plan(Kind.MOVE, "/d", "/e")), 80);
             assertAllDone(take(Direction.UNDO), 80);

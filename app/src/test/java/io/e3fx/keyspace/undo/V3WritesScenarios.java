@@ -15,7 +15,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Ttl;
@@ -243,7 +245,7 @@ abstract class V3WritesScenarios {
         other.leases().revoke(putLeased("/restored/revoked"));
         Writes.applied(other, Write.delete(Key.of("/restored/alive")));
         var deleted = session.past().orElseThrow().deleted(Key.of("/restored"), 10_000);
-        List<KeyNode> nodes = new ArrayList<>();
+        List<KeyEntry> nodes = new ArrayList<>();
         for (Deletion deletion : deleted.deletions()) {
             KeyAccess before = session.pastRevisions().orElseThrow().keysAt(deletion.revision() - 1);
             List<Key> names = List.of(deletion.keys().getFirst().key());
@@ -266,11 +268,11 @@ abstract class V3WritesScenarios {
 
         assertThat(take(Direction.UNDO).failures()).isEmpty();
         assertThat(value("/a/sub/two")).isEqualTo("2");
-        assertThat(keys.read(Key.of("/b")).node()).isEmpty();
+        assertThat(keys.findInTree(Key.of("/b"))).isEmpty();
 
         assertThat(take(Direction.REDO).failures()).isEmpty();
         assertThat(value("/b/sub/two")).isEqualTo("2");
-        assertThat(keys.read(Key.of("/a")).node()).isEmpty();
+        assertThat(keys.findInTree(Key.of("/a"))).isEmpty();
     }
 
     @Test
@@ -316,10 +318,10 @@ abstract class V3WritesScenarios {
 
         assertAllDone(run(plan(Kind.MOVE, "/a", "/b")), 3);
 
-        assertThat(keys.read(Key.of("/a")).node()).isEmpty();
-        assertThat(read("/b/empty").isDirectory()).isTrue();
+        assertThat(keys.findInTree(Key.of("/a"))).isEmpty();
+        assertThat(read("/b/empty")).isInstanceOf(DirectoryNode.class);
         assertAllDone(take(Direction.UNDO), 3);
-        assertThat(read("/a/empty").isDirectory()).isTrue();
+        assertThat(read("/a/empty")).isInstanceOf(DirectoryNode.class);
     }
 
     @Test
@@ -425,7 +427,7 @@ abstract class V3WritesScenarios {
         assertThat(read("/big/49999").expires()).isFalse();
         assertAllDone(take(Direction.UNDO), 50_000);
 
-        assertThat(keys.read(Key.of("/big")).node()).isEmpty();
+        assertThat(keys.findInTree(Key.of("/big"))).isEmpty();
         // Allow for extra requests: after a pause, the client checks the cluster's identity before it writes.
         assertThat(requestCount).hasValueLessThan(4 * transactions + 20);
     }
@@ -443,11 +445,10 @@ abstract class V3WritesScenarios {
 
     Plan restore(int count, IntFunction<String> name, int valueBytes, IntToLongFunction lease) {
         Optional<Bytes> value = Optional.of(Bytes.of("v".repeat(valueBytes)));
-        List<KeyNode> nodes = IntStream.range(0, count)
-                .mapToObj(i -> new KeyNode(
+        List<KeyEntry> nodes = IntStream.range(0, count)
+                .mapToObj(i -> new KeyEntry(
                         Key.of(name.apply(i)),
                         value,
-                        false,
                         Optional.empty(),
                         Optional.empty(),
                         1,
@@ -490,7 +491,7 @@ abstract class V3WritesScenarios {
     }
 
     KeyNode read(String path) throws EtcdException, InterruptedException {
-        return keys.read(Key.of(path)).node().orElseThrow();
+        return keys.findInTree(Key.of(path)).orElseThrow();
     }
 
     KeyAccess task(Activity activity) {

@@ -4,7 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
@@ -62,7 +62,7 @@ public final class ClusterScan {
             private long keys;
 
             @Override
-            public void entry(KeyNode entry) {
+            public void entry(KeyEntry entry) {
                 tally.add(entry.key().bytes(), entry.value().orElseThrow().size(), entry.version(), 0);
                 keys++;
             }

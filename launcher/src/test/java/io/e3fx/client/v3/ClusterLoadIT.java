@@ -11,7 +11,9 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Scan;
@@ -101,7 +103,9 @@ class ClusterLoadIT {
         for (boolean wantsValues : List.of(false, true)) {
             requests.set(0);
             Children children = list("/small", new Children(wantsValues));
-            assertThat(children.nodes).filteredOn(KeyNode::isDirectory).hasSize(100);
+            assertThat(children.nodes)
+                    .filteredOn(DirectoryNode.class::isInstance)
+                    .hasSize(100);
             assertThat(children.nodes).hasSize(102);
             assertThat(children.values())
                     .containsExactlyInAnyOrderElementsOf(
@@ -312,7 +316,7 @@ class ClusterLoadIT {
                 events.add(watch.next().orElseThrow());
             }
             assertThat(events)
-                    .filteredOn(event -> event.node().isDirectory())
+                    .filteredOn(event -> event.node() instanceof DirectoryNode)
                     .hasSize(101)
                     .allMatch(event -> event.isDelete());
             assertThat(events)
@@ -429,7 +433,7 @@ class ClusterLoadIT {
         }
 
         @Override
-        public void entry(KeyNode entry) {
+        public void entry(KeyEntry entry) {
             child(entry);
         }
 

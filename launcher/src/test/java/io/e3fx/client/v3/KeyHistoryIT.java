@@ -10,6 +10,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.KeyNode;
@@ -195,7 +196,7 @@ class KeyHistoryIT {
         assertThat(read.lease()).isEqualTo(before.lease()).isNotZero();
         assertThat(read.expiration()).isEmpty();
         assertThat(pinned.keys().readAll(List.of(leased, Key.of("/then/later"))))
-                .containsExactly(read);
+                .containsExactly((KeyEntry) read);
         assertThat(REQUESTS).isNotEmpty().allMatch(body -> body.contains("\"revision\":\"" + before.modRevision()));
 
         assertThatThrownBy(() -> Writes.applied(pinned, Write.delete(leased))).hasMessageContaining("read-only");

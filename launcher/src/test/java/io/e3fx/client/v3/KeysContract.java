@@ -10,6 +10,7 @@ import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyHistory;
@@ -56,7 +57,7 @@ interface KeysContract extends ContractPart {
                 .extracting(KeyNode::value)
                 .containsExactly(Optional.of(Bytes.of("v /t/a")));
         assertThat(list(client, "/t/a-b").itself.value()).contains(Bytes.of("v /t/a-b"));
-        assertThat(client.keys().read(Key.of("/t/none")).node()).isEmpty();
+        assertThat(client.keys().findInTree(Key.of("/t/none"))).isEmpty();
     }
 
     @Test
@@ -66,10 +67,10 @@ interface KeysContract extends ContractPart {
         put(client, "/e3w/empty", mark);
         put(client, "/e3w/full", mark);
         put(client, "/e3w/full/a", "1");
-        assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(KeyNode::isDirectory);
+        assertThat(withValues(client, "/e3w")).hasSize(2).allMatch(DirectoryNode.class::isInstance);
         assertThat(client.keys().readAll(List.of(Key.of("/e3w/empty"))))
                 .singleElement()
-                .matches(KeyNode::isDirectoryMarker);
+                .matches(DirectoryNode::isMarker);
         assertThat(list(client, "/e3w/empty").names()).isEmpty();
         assertThat(list(client, "/e3w/full").names()).containsExactly("a");
         Writes.applied(client, Write.delete(Key.of("/e3w/empty")));
@@ -213,6 +214,20 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
+    default void getReadsOnlyTheExactKey() throws Exception {
+        List<String> requests = new ArrayList<>();
+        V3Client client = recording(requests);
+        put(client, "/exact/a", "1");
+        put(client, "/exact/a/below", "2");
+        requests.clear();
+
+        assertThat(client.keys().get(Key.of("/exact/a")).flatMap(KeyNode::value))
+                .contains(Bytes.of("1"));
+        assertThat(client.keys().get(Key.of("/exact"))).isEmpty();
+        assertThat(requests).hasSize(2).noneMatch(body -> body.contains("range_end"));
+    }
+
+    @Test
     default void membersReportTheirRoles() throws Exception {
         V3Client client = connect();
         assertThat(client.members().value()).hasSize(3).allMatch(one -> !one.isUnstarted());
@@ -346,7 +361,9 @@ interface KeysContract extends ContractPart {
     private static String nextEvent(WatchStream watch) throws Exception {
         Event event = watch.next().orElseThrow();
         return event.label().toUpperCase(Locale.ROOT) + " " + event.node().key()
-                + (event.node().isDirectory() ? "/" : event.node().key().isOwn() ? " own" : "");
+                + (event.node() instanceof DirectoryNode
+                        ? "/"
+                        : event.node().key().isOwn() ? " own" : "");
     }
 
     default Children list(V3Client client, String directory) throws Exception {
@@ -367,7 +384,7 @@ interface KeysContract extends ContractPart {
 
         List<String> names() {
             return nodes.stream()
-                    .map(node -> node.key().label() + (node.isDirectory() ? "/" : ""))
+                    .map(node -> node.key().label() + (node instanceof DirectoryNode ? "/" : ""))
                     .toList();
         }
 

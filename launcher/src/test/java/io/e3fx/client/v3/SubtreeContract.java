@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Ttl;
@@ -32,7 +34,7 @@ interface SubtreeContract extends ContractPart {
             Writes.applied(root, Write.put(Key.of("/app/timed"), Bytes.of("7"), Ttl.of(Duration.ofSeconds(500))));
             Collected all = new Collected();
             root.keys().scan(Scan.below(Key.ROOT, true), all);
-            assertThat(all.nodes).noneMatch(KeyNode::isDirectory);
+            assertThat(all.nodes).noneMatch(DirectoryNode.class::isInstance);
             assertThat(all.tree(Key.ROOT))
                     .containsExactly(
                             "/app/",
@@ -83,7 +85,7 @@ interface SubtreeContract extends ContractPart {
             }
             Collected listed = new Collected() {
                 @Override
-                public void entry(KeyNode entry) {
+                public void entry(KeyEntry entry) {
                     if (nodes.isEmpty()) {
                         compact(client);
                     }
@@ -110,8 +112,13 @@ interface SubtreeContract extends ContractPart {
         final List<KeyNode> nodes = new ArrayList<>();
 
         @Override
-        public void entry(KeyNode entry) {
+        public void entry(KeyEntry entry) {
             nodes.add(entry);
+        }
+
+        @Override
+        public void subdirectory(DirectoryNode directory) {
+            nodes.add(directory);
         }
 
         /** The names below a directory, with the directories that they imply. */
@@ -122,7 +129,7 @@ interface SubtreeContract extends ContractPart {
             for (KeyNode node : nodes) {
                 node.key().ancestors().stream()
                         .filter(seen::add)
-                        .map(KeyNode::directory)
+                        .map(DirectoryNode::new)
                         .forEach(tree::add);
                 tree.add(node);
             }
@@ -135,7 +142,7 @@ interface SubtreeContract extends ContractPart {
 
         private static List<String> names(List<KeyNode> nodes) {
             return nodes.stream()
-                    .map(node -> node.isDirectory()
+                    .map(node -> node instanceof DirectoryNode
                             ? node.key() + "/"
                             : node.key() + (node.key().isOwn() ? " own" : ""))
                     .toList();

@@ -12,6 +12,7 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.util.List;
@@ -66,8 +67,8 @@ final class MemberComparisonViewModel {
     boolean isRefreshed() {
         return columns.get().stream()
                 .flatMap(column -> column.read().node().stream())
-                .noneMatch(node ->
-                        node.isDirectory() || node.value().map(Bytes::size).orElse(0) > MAX_REFRESHED_BYTES);
+                .noneMatch(node -> node instanceof DirectoryNode
+                        || node.value().map(Bytes::size).orElse(0) > MAX_REFRESHED_BYTES);
     }
 
     private void read(Duration delay) {

@@ -2,7 +2,7 @@ package io.e3fx.app.keys.drafts;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.util.Optional;
 
 /**
@@ -12,11 +12,11 @@ import java.util.Optional;
  * @param text the edited value
  * @param merge the unfinished merge with a concurrent change, if any
  */
-public record Draft(KeyNode base, Bytes text, Optional<UnfinishedMerge> merge) {
+public record Draft(KeyEntry base, Bytes text, Optional<UnfinishedMerge> merge) {
 
     private static final int BYTES_PER_CHARACTER = 2;
 
-    public Draft(KeyNode base, Bytes text) {
+    public Draft(KeyEntry base, Bytes text) {
         this(base, text, Optional.empty());
     }
 

@@ -4,7 +4,7 @@ import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class DraftJson {
                 new Names("theirs", "theirModifiedIndex", "theirCreatedIndex", "theirExpiration", "theirLease");
     }
 
-    private static JsonObject json(KeyNode node, Names names) {
+    private static JsonObject json(KeyEntry node, Names names) {
         return json(names.value(), node.value().orElse(Bytes.EMPTY))
                 .with(names.modRevision(), node.modRevision())
                 .with(names.createRevision(), node.createRevision())
@@ -63,11 +63,10 @@ final class DraftJson {
                 .with(names.lease(), node.lease() == 0 ? JsonObject.NULL : node.lease());
     }
 
-    private static KeyNode node(JsonObject json, Names names) {
-        return new KeyNode(
+    private static KeyEntry node(JsonObject json, Names names) {
+        return new KeyEntry(
                 key(json),
                 Optional.of(bytes(json, names.value())),
-                false,
                 json.get(names.expiration(), String.class).map(Instant::parse),
                 Optional.empty(),
                 json.require(names.modRevision(), Long.class),

@@ -7,6 +7,8 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.util.List;
 import java.util.Optional;
@@ -99,11 +101,13 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
         // A v3 directory is only a prefix, and has no TTL.
         Optional<KeyNode> expiring =
-                node.filter(now -> !now.key().isRoot() && (access.has(Trait.DIRECTORIES) || !now.isDirectory()));
+                node.filter(now -> !now.key().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyEntry));
         expiring.ifPresent(ttl::show);
         include(ttl, expiring.isPresent());
         history.ifPresent(pane -> {
-            expiring.ifPresent(pane::show);
+            if (expiring.orElse(null) instanceof KeyEntry entry) {
+                pane.show(entry);
+            }
             include(pane, expiring.isPresent());
         });
     }
@@ -123,20 +127,23 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
                 name.length() > MAX_KEY_CHARS ? name.substring(0, MAX_KEY_CHARS) + "\u2026" : name, "command-text");
         key.setId("exact-key");
         VBox named = new VBox(
-                Nodes.label(texts.get(node.isDirectory() ? "details.directory" : "details.key"), "property-name"), key);
+                Nodes.label(
+                        texts.get(node instanceof DirectoryNode ? "details.directory" : "details.key"),
+                        "property-name"),
+                key);
         named.getStyleClass().add("exact-key");
         properties.getChildren().add(named);
         if (node.createRevision() > 0) {
             property("details.modifiedIndex", "modified-index", Texts.number(node.modRevision()));
             property("details.createdIndex", "created-index", Texts.number(node.createRevision()));
         }
-        if (node.version() > 0) {
-            property("details.version", "version", Texts.number(node.version()));
+        if (node instanceof KeyEntry entry && entry.version() > 0) {
+            property("details.version", "version", Texts.number(entry.version()));
         }
         node.value()
                 .ifPresent(value ->
                         property("details.size", "size", texts.get("details.bytes", Texts.number(value.size()))));
-        if (access.has(Trait.LEASES) && !node.isDirectory() && !node.expires()) {
+        if (access.has(Trait.LEASES) && node instanceof KeyEntry && !node.expires()) {
             property("details.lease", "no-lease", texts.get("details.lease.none"));
         }
     }

@@ -5,6 +5,7 @@ import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public sealed interface EditState {
      * @param theirs any concurrent change on the server
      * @param note the outcome of the last attempt to save
      */
-    record Editing(KeyNode base, Bytes draft, Theirs theirs, Note note) implements EditState {
+    record Editing(KeyEntry base, Bytes draft, Theirs theirs, Note note) implements EditState {
         /** Whether a save would change anything. */
         public boolean isChanged() {
             return !base.value().orElse(Bytes.EMPTY).equals(draft);
@@ -76,13 +77,13 @@ public sealed interface EditState {
     }
 
     /** A save is in flight. */
-    record Saving(KeyNode base, Bytes draft, Theirs theirs) implements EditState {}
+    record Saving(KeyEntry base, Bytes draft, Theirs theirs) implements EditState {}
 
     /** A save was rejected because the key has changed. The current value is being read for comparison. */
-    record Comparing(KeyNode base, Bytes draft) implements EditState {}
+    record Comparing(KeyEntry base, Bytes draft) implements EditState {}
 
     /** A save got no response. The key is being read to find out whether the save was applied. */
-    record Resolving(KeyNode base, Bytes draft, String details) implements EditState {}
+    record Resolving(KeyEntry base, Bytes draft, String details) implements EditState {}
 
     /** The state of the key on the server, relative to the draft's base. */
     sealed interface Theirs {
@@ -234,13 +235,17 @@ public sealed interface EditState {
 
     /** The node as it was read from the server, if any. */
     default Optional<KeyNode> shown() {
+        return this instanceof Viewing viewing ? Optional.of(viewing.node()) : edited().map(base -> base);
+    }
+
+    /** The base of the draft, if there is a draft. */
+    default Optional<KeyEntry> edited() {
         return switch (this) {
-            case Viewing viewing -> Optional.of(viewing.node());
             case Editing editing -> Optional.of(editing.base());
             case Saving saving -> Optional.of(saving.base());
             case Comparing comparing -> Optional.of(comparing.base());
             case Resolving resolving -> Optional.of(resolving.base());
-            case Nothing _, Loading _, Gone _, Unreadable _ -> Optional.empty();
+            case Nothing _, Loading _, Gone _, Unreadable _, Viewing _ -> Optional.empty();
         };
     }
 

@@ -17,6 +17,7 @@ import io.e3fx.app.keys.editor.EditState.Viewing;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.WriteOutcome;
 import java.util.Optional;
@@ -85,11 +86,20 @@ final class EditTransitions {
     }
 
     private static boolean isValue(KeyNode node, Bytes draft) {
-        return !node.isDirectory() && node.value().orElse(Bytes.EMPTY).equals(draft);
+        return node instanceof KeyEntry && node.value().orElse(Bytes.EMPTY).equals(draft);
     }
 
-    private static boolean hasSameValue(KeyNode base, KeyNode now) {
-        return base.isDirectory() == now.isDirectory() && base.value().equals(now.value());
+    /** A draft that the user keeps although a directory has replaced its key is based on that revision, without a value. */
+    private static KeyEntry asBase(KeyNode node) {
+        return node instanceof KeyEntry entry
+                ? entry
+                : new KeyEntry(
+                        node.key(),
+                        node.value(),
+                        node.expiration(),
+                        node.ttl(),
+                        node.modRevision(),
+                        node.createRevision());
     }
 
     /** Infers from the key's current value whether the save was applied. */
@@ -102,9 +112,9 @@ final class EditTransitions {
     }
 
     /** Records a concurrent change. If only the revision or the TTL differs, rebases the draft instead. */
-    private static Editing withTheirs(KeyNode base, Bytes draft, KeyNode now, Note note) {
-        return hasSameValue(base, now)
-                ? new Editing(now, draft, SAME, afterRenewal(note))
+    private static Editing withTheirs(KeyEntry base, Bytes draft, KeyNode now, Note note) {
+        return base.value().equals(now.value())
+                ? new Editing(asBase(now), draft, SAME, afterRenewal(note))
                 : new Editing(base, draft, new Theirs.Changed(now), note);
     }
 
@@ -143,15 +153,15 @@ final class EditTransitions {
 
     private static EditState hold(EditState state, ViewNote reason) {
         return switch (state) {
-            case Viewing viewing when !viewing.node().isDirectory() -> new Viewing(viewing.node(), reason);
+            case Viewing(KeyEntry entry, var _) -> new Viewing(entry, reason);
             case Editing editing when !editing.isChanged() -> new Viewing(editing.base(), reason);
             default -> state;
         };
     }
 
     private static EditState begin(EditState state) {
-        return state instanceof Viewing viewing && !viewing.node().isDirectory()
-                ? new Editing(viewing.node(), viewing.node().value().orElse(Bytes.EMPTY), SAME, NONE)
+        return state instanceof Viewing(KeyEntry entry, var _)
+                ? new Editing(entry, entry.value().orElse(Bytes.EMPTY), SAME, NONE)
                 : state;
     }
 
@@ -261,7 +271,7 @@ final class EditTransitions {
         };
     }
 
-    private static boolean isNewer(KeyNode node, KeyNode base, Theirs theirs) {
+    private static boolean isNewer(KeyNode node, KeyEntry base, Theirs theirs) {
         long known = theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
         return node.modRevision() > known;
     }
@@ -298,7 +308,7 @@ final class EditTransitions {
 
     private static EditState keepMine(EditState state) {
         return state instanceof Editing editing && editing.theirs() instanceof Theirs.Changed changed
-                ? new Editing(changed.node(), editing.draft(), SAME, NONE)
+                ? new Editing(asBase(changed.node()), editing.draft(), SAME, NONE)
                 : state;
     }
 
@@ -312,7 +322,7 @@ final class EditTransitions {
             case Theirs.Changed changed -> newer(changed.node(), merged.theirs());
             case Theirs.Same _ -> newer(editing.base(), merged.theirs());
         };
-        return new Editing(merged.theirs(), merged.draft(), still, NONE);
+        return new Editing(asBase(merged.theirs()), merged.draft(), still, NONE);
     }
 
     private static Theirs newer(KeyNode known, KeyNode merged) {

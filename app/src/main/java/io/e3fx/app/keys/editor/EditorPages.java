@@ -8,6 +8,7 @@ import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.app.ui.diff.MergeViewModel;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -97,11 +98,10 @@ final class EditorPages implements AutoCloseable {
 
     /** Stores the merge's progress with the draft until the merge is applied or cancelled. */
     private void trackProgress(Key key) {
-        if (pages.get(key) instanceof Page.Merging merging && !merging.theirs().isDirectory()) {
+        if (pages.get(key) instanceof Page.Merging merging && merging.theirs() instanceof KeyEntry theirs) {
             merging.merge().stateProperty().subscribe(state -> {
                 if (state instanceof MergeViewModel.State.Ready && merging.equals(pages.get(key))) {
-                    model.storeMerge(
-                            key, merging.merge().progress().map(now -> new UnfinishedMerge(merging.theirs(), now)));
+                    model.storeMerge(key, merging.merge().progress().map(now -> new UnfinishedMerge(theirs, now)));
                 }
             });
         }

@@ -14,6 +14,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
@@ -147,7 +148,7 @@ public final class EditorViewModel {
     private void note(Map<Key, Draft> noted, EditState state) {
         state.typed()
                 .flatMap(text ->
-                        state.shown().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
+                        state.edited().map(base -> new Draft(base, text, Optional.ofNullable(merges.get(base.key())))))
                 .ifPresent(draft -> noted.put(draft.key(), draft));
     }
 
@@ -294,7 +295,7 @@ public final class EditorViewModel {
         if (!(state.get() instanceof EditState.Saving saving)) {
             return;
         }
-        KeyNode base = saving.base();
+        KeyEntry base = saving.base();
         Key key = base.key();
         Bytes draft = saving.draft();
         if (editing.theirs() instanceof EditState.Theirs.Removed) {
@@ -318,8 +319,8 @@ public final class EditorViewModel {
     }
 
     /** Checks that the key still has the base's revision and value, and returns the conflict if not. Blocks. */
-    private Optional<WriteOutcome> mismatch(KeyNode base) throws EtcdException, InterruptedException {
-        Optional<KeyNode> current = access.read(base.key()).node();
+    private Optional<WriteOutcome> mismatch(KeyEntry base) throws EtcdException, InterruptedException {
+        Optional<KeyNode> current = access.get(base.key());
         boolean isSame = current.filter(now ->
                         now.modRevision() == base.modRevision() && now.value().equals(base.value()))
                 .isPresent();
@@ -361,7 +362,7 @@ public final class EditorViewModel {
     private boolean concerns(Event event, Key key) {
         Key changed = event.node().key();
         boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
-        if (!event.node().isDirectory()) {
+        if (event.node() instanceof KeyEntry) {
             return key.equals(changed) || isDraftOfName;
         }
         if (isDraftOfName && event.prevNode().isEmpty()) {
@@ -387,9 +388,9 @@ public final class EditorViewModel {
             }
         };
         var _ = background.request(
-                () -> hasDraft ? access.read(key.own()) : from.read(key),
-                lookup -> done.accept(
-                        lookup.node().map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
+                () -> hasDraft ? access.get(key) : from.findInTree(key),
+                current ->
+                        done.accept(current.map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
                 failure -> done.accept(new Input.NotRead(key, failure)));
     }
 
@@ -409,7 +410,7 @@ public final class EditorViewModel {
     }
 
     /** An edit of the value leaves the TTL or the lease as it is. */
-    private Ttl remaining(KeyNode base) {
+    private Ttl remaining(KeyEntry base) {
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))
                 .flatMap(left ->
@@ -431,7 +432,7 @@ public final class EditorViewModel {
 
     private void handleShown(Input input) {
         state.set(state.get().next(input));
-        if (state.get() instanceof EditState.Viewing(KeyNode node, var _) && !node.isDirectory()) {
+        if (state.get() instanceof EditState.Viewing(KeyEntry node, var _)) {
             // The draft is finished, and its key may have become a directory in the meantime.
             knownDirectory.apply(node.key()).map(EditState.Viewing::new).ifPresent(state::set);
         }

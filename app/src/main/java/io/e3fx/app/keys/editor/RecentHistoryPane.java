@@ -9,7 +9,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         following = isOnScreen.subscribe((_, _) -> read(QUIET_AFTER_SELECTION));
     }
 
-    void show(KeyNode node) {
+    void show(KeyEntry node) {
         boolean isSameKey = shown.filter(now -> now.versions().getFirst().key().equals(node.key()))
                 .isPresent();
         RecentVersions next = shown.map(now -> now.then(node)).orElseGet(() -> RecentVersions.of(node));
@@ -92,7 +92,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         Nodes.show(note, !note.getText().isEmpty());
     }
 
-    private Node row(KeyNode version) {
+    private Node row(KeyEntry version) {
         Label name = Nodes.paragraph(
                 texts.get("details.history.version", version.version(), version.modRevision()), "property-name");
         Label value = Nodes.label(preview(version.value().orElse(Bytes.EMPTY)), "command-text", "value-preview");

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.events;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Watch;
@@ -88,7 +89,7 @@ final class EventRing {
                 ? key.bytes().equals(watch.key().bytes())
                 : key.isAtOrBelow(watch.key());
         return isInPlace
-                || (event.node().isDirectory()
+                || (event.node() instanceof DirectoryNode
                         && event.isDelete()
                         && watch.key().isAtOrBelow(key));
     }

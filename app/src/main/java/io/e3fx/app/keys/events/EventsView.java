@@ -12,6 +12,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Watch;
@@ -296,7 +297,7 @@ public final class EventsView extends BorderPane implements AutoCloseable {
 
         private static Icon icon(ObservedEvent seen) {
             return switch (seen.kind()) {
-                case CREATED -> seen.event().node().isDirectory() ? Icon.ADD_DIRECTORY : Icon.ADD_KEY;
+                case CREATED -> seen.event().node() instanceof DirectoryNode ? Icon.ADD_DIRECTORY : Icon.ADD_KEY;
                 case CHANGED -> Icon.EDIT;
                 case DELETED -> Icon.DELETE;
                 case EXPIRED -> Icon.CLOCK;

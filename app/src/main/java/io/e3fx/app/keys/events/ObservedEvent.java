@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.events;
 
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import java.time.Instant;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public record ObservedEvent(Event event, Optional<Instant> seenAt) {
      * one appears, disappears or is replaced by a key.
      */
     static boolean isFromCluster(Event event) {
-        return event.node().isDirectory()
+        return event.node() instanceof DirectoryNode
                 ? event.node().createRevision() > 0
                 : event.isDelete()
                         || event.prevNode().isPresent()

@@ -12,7 +12,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     private final Page page;
     private final Key path;
     private final PastRevisions revisions;
-    private final Consumer<List<KeyNode>> restore;
+    private final Consumer<List<KeyEntry>> restore;
     private final TextField filter = new TextField();
     private final ListView<Deletion> deletions =
             list("deleted-deletions", "deleted.accessible", this::line, _ -> Icon.DELETE);
@@ -64,7 +64,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * @param path a key, or the directory that contained the keys
      * @param restore receives the keys to restore, with their values
      */
-    DeletedDialog(Page page, Key path, PastKeys past, PastRevisions revisions, Consumer<List<KeyNode>> restore) {
+    DeletedDialog(Page page, Key path, PastKeys past, PastRevisions revisions, Consumer<List<KeyEntry>> restore) {
         super(page, "deleted", path, maxRevisions -> past.deleted(path, maxRevisions));
         this.page = page;
         this.path = path;
@@ -243,7 +243,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
                 failure -> notRestored(text("deleted.failed", PastValueView.messageText(page, failure))));
     }
 
-    private void valuesRead(Optional<List<KeyNode>> values) {
+    private void valuesRead(Optional<List<KeyEntry>> values) {
         values.ifPresentOrElse(
                 nodes -> {
                     close();

@@ -4,7 +4,7 @@ import io.e3fx.app.session.history.Deletion.DeletedKey;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +30,13 @@ final class DeletedValues {
      * @param progress receives the number of keys read so far
      * @return absent if the cluster did not return every key, for example because a permission was revoked
      */
-    static Optional<List<KeyNode>> read(PastRevisions revisions, List<DeletedKey> keys, IntConsumer progress)
+    static Optional<List<KeyEntry>> read(PastRevisions revisions, List<DeletedKey> keys, IntConsumer progress)
             throws EtcdException, InterruptedException {
-        List<KeyNode> nodes = new ArrayList<>();
+        List<KeyEntry> nodes = new ArrayList<>();
         while (nodes.size() < keys.size()) {
             List<DeletedKey> rest = keys.subList(nodes.size(), keys.size());
             List<Key> batch = nextBatch(rest);
-            List<KeyNode> found =
+            List<KeyEntry> found =
                     revisions.keysAt(rest.getFirst().lastRevision()).readAll(batch);
             if (found.size() != batch.size()) {
                 return Optional.empty();

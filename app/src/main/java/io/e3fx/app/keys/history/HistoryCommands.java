@@ -8,7 +8,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -88,7 +88,7 @@ public final class HistoryCommands {
         }
     }
 
-    private void restore(Key path, List<KeyNode> keys) {
+    private void restore(Key path, List<KeyEntry> keys) {
 
         Key first = keys.getFirst().key();
 

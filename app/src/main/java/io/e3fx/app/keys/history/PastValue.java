@@ -3,7 +3,7 @@ package io.e3fx.app.keys.history;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,7 +18,7 @@ sealed interface PastValue {
 
     record Loading() implements PastValue {}
 
-    record Found(KeyNode node) implements PastValue {}
+    record Found(KeyEntry node) implements PastValue {}
 
     record Missing(Key key) implements PastValue {}
 
@@ -26,7 +26,7 @@ sealed interface PastValue {
 
     /** Reads exactly this key, and nothing below it. Blocks. */
     static PastValue read(KeyAccess keys, Key key) throws EtcdException, InterruptedException {
-        List<KeyNode> nodes = keys.readAll(List.of(key));
+        List<KeyEntry> nodes = keys.readAll(List.of(key));
         return nodes.isEmpty() ? new Missing(key) : new Found(nodes.getFirst());
     }
 }

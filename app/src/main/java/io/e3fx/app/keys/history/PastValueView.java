@@ -10,7 +10,7 @@ import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.icons.Icon;
 import javafx.scene.Node;
@@ -61,17 +61,12 @@ final class PastValueView extends StackPane implements AutoCloseable {
                 message.display(Icon.INFO, page.text("past.value.missing"), key.toString());
             case PastValue.Failed(var failure) ->
                 message.display(Icon.WARNING, page.text("past.value.failed"), messageText(page, failure));
-            case PastValue.Found(KeyNode node)
-            when node.isDirectory() ->
-                message.display(
-                        Icon.DIRECTORY,
-                        page.text("details.directory"),
-                        node.key().toString());
-            case PastValue.Found(KeyNode node) -> show(node);
+
+            case PastValue.Found(KeyEntry node) -> show(node);
         }
     }
 
-    private void show(KeyNode node) {
+    private void show(KeyEntry node) {
         Bytes bytes = node.value().orElse(Bytes.EMPTY);
         name.setText(node.key().toString());
         facts.getChildren()

@@ -11,7 +11,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.formats.Losses;
@@ -115,7 +115,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 .orElseGet(() -> preview(difference.here()));
     }
 
-    private String preview(Optional<KeyNode> node) {
+    private String preview(Optional<KeyEntry> node) {
         return node.map(there -> {
                     Bytes bytes = there.value().orElse(Bytes.EMPTY);
                     String value = ByteKind.of(bytes) == ByteKind.TEXT
@@ -184,8 +184,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                 texts.get("differences.compare", row.key().toString()), value(row.here()), value(row.wanted())));
     }
 
-    private static Bytes value(Optional<KeyNode> node) {
-        return node.flatMap(KeyNode::value).orElse(Bytes.EMPTY);
+    private static Bytes value(Optional<KeyEntry> node) {
+        return node.flatMap(KeyEntry::value).orElse(Bytes.EMPTY);
     }
 
     /** Shows the kind of difference, with a check box if it can be applied. */

@@ -7,7 +7,9 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
@@ -72,7 +74,7 @@ final class DeleteDialog extends RequestDialog {
         message.setId("delete-sentence");
         content().getChildren().add(message);
         onClosed(counting::cancel);
-        if (nodes.stream().anyMatch(KeyNode::isDirectory)) {
+        if (nodes.stream().anyMatch(DirectoryNode.class::isInstance)) {
             count();
         } else if (isOneKey()) {
             message.setText(context.texts()
@@ -96,13 +98,14 @@ final class DeleteDialog extends RequestDialog {
 
     private static String name(List<KeyNode> nodes, String part) {
         if (nodes.size() > 1) {
-            return (nodes.stream().anyMatch(KeyNode::isDirectory) ? "delete.several." : "delete.keys.") + part;
+            return (nodes.stream().anyMatch(DirectoryNode.class::isInstance) ? "delete.several." : "delete.keys.")
+                    + part;
         }
-        return (nodes.getFirst().isDirectory() ? "delete.directory." : "delete.key.") + part;
+        return (nodes.getFirst() instanceof DirectoryNode ? "delete.directory." : "delete.key.") + part;
     }
 
     private boolean isOneKey() {
-        return nodes.size() == 1 && !nodes.getFirst().isDirectory();
+        return nodes.size() == 1 && nodes.getFirst() instanceof KeyEntry;
     }
 
     private void addPath(String path) {

@@ -164,7 +164,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         List<KeyNode> nodes = new ArrayList<>();
         for (Key path : paths) {
             try {
-                access.read(path).node().ifPresent(nodes::add);
+                access.findInTree(path).ifPresent(nodes::add);
             } catch (EtcdException _) {
                 // A key that cannot be read is not offered for deletion.
             }

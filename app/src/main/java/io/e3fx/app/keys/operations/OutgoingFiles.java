@@ -3,6 +3,7 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.LostBytes;
@@ -79,7 +80,7 @@ public final class OutgoingFiles {
         for (KeyNode node : tree) {
             Path parent = parents.getOrDefault(node.key().parent(), folder);
             Path place = free(parent, UserFiles.fileName(node.key().name().text()));
-            if (node.isDirectory()) {
+            if (node instanceof DirectoryNode) {
                 parents.put(node.key(), place);
                 directories.add(place);
             } else {

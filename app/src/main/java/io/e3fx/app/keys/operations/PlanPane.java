@@ -4,6 +4,7 @@ import static io.e3fx.app.ui.RequestDialog.message;
 
 import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -32,10 +33,10 @@ final class PlanPane extends VBox {
         this.plan = plan;
         this.texts = texts;
         getStyleClass().add("plan");
-        List<PlanItem> rows = PlanRows.of(plan);
+        List<PlanItem<?>> rows = PlanRows.of(plan);
         int directoryCount = rows.size() - plan.keyCount();
         getChildren().add(message(texts.get("plan.summary", plan.keyCount(), directoryCount, plan.valueBytes())));
-        ListView<PlanItem> items = new ListView<>(FXCollections.observableList(rows));
+        ListView<PlanItem<?>> items = new ListView<>(FXCollections.observableList(rows));
         items.setId("plan-items");
         items.setAccessibleText(texts.get("plan.accessible"));
         items.setFixedCellSize(ROW_HEIGHT);
@@ -95,9 +96,9 @@ final class PlanPane extends VBox {
                 : (OnExisting) choices.getSelectedToggle().getUserData();
     }
 
-    private final class ItemCell extends ListCell<PlanItem> {
+    private final class ItemCell extends ListCell<PlanItem<?>> {
         @Override
-        protected void updateItem(PlanItem item, boolean isEmpty) {
+        protected void updateItem(PlanItem<?> item, boolean isEmpty) {
             super.updateItem(item, isEmpty);
             if (isEmpty || item == null) {
                 setText(null);
@@ -112,7 +113,7 @@ final class PlanPane extends VBox {
             setText(item.target() + note);
             setGraphic(new IconView(
                     switch (item.place()) {
-                        case FREE, SAME, MERGED -> item.source().isDirectory() ? Icon.DIRECTORY : Icon.KEY;
+                        case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
                         case TAKEN -> Icon.WARNING;
                         case BLOCKED -> Icon.ERROR;
                     }));

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
@@ -18,14 +19,14 @@ public final class PlanRows {
     private PlanRows() {}
 
     /** The preview of a transfer: its keys and their directories, each before its contents. */
-    public static List<PlanItem> of(Plan plan) {
-        Map<Key, PlanItem> planned = new HashMap<>();
+    public static List<PlanItem<?>> of(Plan plan) {
+        Map<Key, PlanItem<?>> planned = new HashMap<>();
         Stream.concat(plan.directories().stream(), plan.puts().stream())
                 .forEach(item -> planned.put(item.source().key(), item));
         return plan.sources().stream()
                 .flatMap(source -> DirectoryTree.of(source.subtree(), source.top()).stream()
-                        .filter(node -> node.isDirectory() || planned.containsKey(node.key()))
-                        .map(node -> planned.getOrDefault(node.key(), source.item(node))))
+                        .filter(node -> node instanceof DirectoryNode || planned.containsKey(node.key()))
+                        .<PlanItem<?>>map(node -> planned.getOrDefault(node.key(), source.item(node))))
                 .toList();
     }
 
@@ -36,7 +37,7 @@ public final class PlanRows {
      */
     public static Plan deleting(List<KeyNode> rows, OptionalLong revision) {
         return Plan.deleting(rows.stream()
-                .<Write>map(row -> row.isDirectory()
+                .<Write>map(row -> row instanceof DirectoryNode
                         ? new Write.DeletePrefix(row.key(), revision)
                         : new Write.Delete(row.key(), Guard.modRevision(row.modRevision())))
                 .toList());

@@ -16,6 +16,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -89,7 +90,7 @@ final class WriteDialog extends RequestDialog {
         prevValue.setId("write-prev-value");
         ttl.setId("write-ttl");
         ttl.setPromptText(text("ttl.prompt"));
-        shown.filter(node -> !node.isDirectory()).ifPresent(node -> {
+        shown.filter(node -> node instanceof KeyEntry).ifPresent(node -> {
             node.value().filter(Bytes::isText).ifPresent(text -> value.setText(text.text()));
             prevIndex.setText(Long.toString(node.modRevision()));
         });
@@ -140,7 +141,7 @@ final class WriteDialog extends RequestDialog {
         var _ = page.context()
                 .background()
                 .request(
-                        () -> access.read(deleted).node(),
+                        () -> access.findInTree(deleted),
                         found -> found.ifPresentOrElse(
                                 node -> {
                                     close();
@@ -242,7 +243,7 @@ final class WriteDialog extends RequestDialog {
 
     /** Describes the response, and updates the index field for the next conditional write. */
     private String describe(Event event) {
-        if (!event.isDelete() && !event.node().isDirectory()) {
+        if (!event.isDelete() && event.node() instanceof KeyEntry) {
             prevIndex.setText(
                     prevIndex.getText().isBlank()
                             ? ""

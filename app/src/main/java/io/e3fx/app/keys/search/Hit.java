@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
@@ -39,6 +40,12 @@ public record Hit(
     }
 
     static Hit of(KeyNode node, String excerpt) {
-        return new Hit(node.key(), node.isDirectory(), excerpt, node.expiration(), node.lease(), node.modRevision());
+        return new Hit(
+                node.key(),
+                node instanceof DirectoryNode,
+                excerpt,
+                node.expiration(),
+                node.lease(),
+                node.modRevision());
     }
 }

@@ -6,6 +6,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
@@ -163,7 +164,7 @@ public final class PathNames {
 
         @Override
         public void child(KeyNode child) {
-            add(child.key(), child.isDirectory());
+            add(child.key(), child instanceof DirectoryNode);
             if (--remaining == 0) {
                 throw new StopReadingException();
             }

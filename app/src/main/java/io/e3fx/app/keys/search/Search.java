@@ -2,7 +2,9 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Scan;
 import java.util.ArrayDeque;
@@ -82,19 +84,24 @@ final class Search implements Scan.Sink {
     }
 
     @Override
-    public void entry(KeyNode entry) {
+    public void entry(KeyEntry entry) {
         if (openDirectory.isPresent()) {
             // The tree shows prefixes as directories, so the search matches prefixes too. Keys with the same prefix
             // arrive consecutively.
             Key parent = entry.key().parent();
             Deque<KeyNode> entered = new ArrayDeque<>();
             for (Key above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
-                entered.push(KeyNode.directory(above));
+                entered.push(new DirectoryNode(above));
             }
             entered.forEach(this::match);
             openDirectory = Optional.of(parent);
         }
         match(entry);
+    }
+
+    @Override
+    public void subdirectory(DirectoryNode directory) {
+        match(directory);
     }
 
     private void match(KeyNode node) {
@@ -111,7 +118,7 @@ final class Search implements Scan.Sink {
     }
 
     @Override
-    public boolean wantsTtl(KeyNode entry) {
+    public boolean wantsTtl(KeyEntry entry) {
         return query.wantsTime() && query.hitIgnoringTtl(entry).isPresent();
     }
 

@@ -4,6 +4,7 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyAccess.Lookup;
@@ -396,7 +397,7 @@ public final class KeyTreeViewModel {
         Lookup lookup = loaded.lookup();
         if (lookup.node().isPresent() && loaded.isTooMany()) {
             contents.placeholder(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
-        } else if (lookup.node().filter(KeyNode::isDirectory).isPresent()) {
+        } else if (lookup.node().filter(DirectoryNode.class::isInstance).isPresent()) {
             tree.set(tree.get().loaded(directory, loaded.children(), lookup.revision()));
             closeGone(directory);
             rereads.directoryLoaded(directory);

@@ -4,6 +4,8 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -202,11 +204,11 @@ public final class RowPreviews {
 
     /** Runs in the background. */
     private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
-        List<KeyNode> nodes = access.readAll(wanted.stream().map(Version::key).toList());
+        List<KeyEntry> nodes = access.readAll(wanted.stream().map(Version::key).toList());
         Map<Key, TreeEntry> entries = new HashMap<>();
         int largest = 1;
-        for (KeyNode node : nodes) {
-            entries.put(node.key(), node.isDirectoryMarker() ? TreeEntry.marked(node) : TreeEntry.of(node));
+        for (KeyEntry node : nodes) {
+            entries.put(node.key(), DirectoryNode.isMarker(node) ? TreeEntry.marked(node) : TreeEntry.of(node));
             largest = Math.max(largest, node.value().map(Bytes::size).orElse(0));
         }
         return new Batch(entries, largest);

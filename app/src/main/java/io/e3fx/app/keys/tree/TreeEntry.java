@@ -3,6 +3,8 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
@@ -34,9 +36,9 @@ public record TreeEntry(
     public static TreeEntry of(KeyNode node) {
         return new TreeEntry(
                 node.key(),
-                node.isDirectory(),
+                node instanceof DirectoryNode,
                 node.value().map(TreeEntry::valuePreview).orElse(""),
-                !node.isDirectory() && node.value().isEmpty(),
+                node instanceof KeyEntry && node.value().isEmpty(),
                 node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
                 node.modRevision(),
@@ -49,7 +51,7 @@ public record TreeEntry(
     }
 
     /** Creates the directory entry that a directory marker key represents. */
-    static TreeEntry marked(KeyNode marker) {
+    static TreeEntry marked(KeyEntry marker) {
         return new TreeEntry(marker.key(), true, "", false, Optional.empty(), 0, marker.modRevision(), 0);
     }
 
@@ -66,11 +68,11 @@ public record TreeEntry(
     /**
      * Converts a directory entry to a node. The remaining TTL is omitted because it depends on the time of the read.
      */
-    KeyNode asDirectory() {
+    DirectoryNode asDirectory() {
         if (!isDirectory) {
             throw new IllegalStateException(key + " is not a directory");
         }
-        return new KeyNode(key, Optional.empty(), true, expiration, Optional.empty(), modRevision, createRevision);
+        return new DirectoryNode(key, expiration, Optional.empty(), modRevision, createRevision);
     }
 
     /** Whether the revisions are meaningful. A v3 directory is implied by its keys and has no revision of its own. */

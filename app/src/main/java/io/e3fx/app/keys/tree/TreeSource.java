@@ -4,7 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Listing;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +32,7 @@ final class TreeSource {
         return observed(() -> keys.list(directory, listing));
     }
 
-    List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+    List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return observed(() -> keys.readAll(wanted));
     }
 

@@ -6,6 +6,7 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -56,7 +57,7 @@ final class ChangedDialog extends RequestDialog {
 
     private static String side(Optional<KeyNode> node, Texts texts) {
         return node.map(there -> texts.get(
-                        there.isDirectory() ? "changes.conflict.directory" : "changes.conflict.value",
+                        there instanceof DirectoryNode ? "changes.conflict.directory" : "changes.conflict.value",
                         Texts.number(there.modRevision())))
                 .orElseGet(() -> texts.get("changes.conflict.nothing"));
     }

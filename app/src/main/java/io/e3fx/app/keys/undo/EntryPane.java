@@ -9,6 +9,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Write;
 import io.e3fx.icons.Icon;
@@ -186,7 +187,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
                 return texts.get("changes.nothing");
             }
             KeyNode there = node.get();
-            String what = there.isDirectory()
+            String what = there instanceof DirectoryNode
                     ? texts.get("details.directory")
                     : texts.get("changes.index", Texts.number(there.modRevision()));
             return there.ttl()

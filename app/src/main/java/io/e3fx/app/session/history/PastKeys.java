@@ -77,8 +77,7 @@ public final class PastKeys {
         });
         if (newest.isEmpty()) {
             // The key has not changed in the searched revisions.
-            keys.read(key)
-                    .node()
+            keys.get(key)
                     .filter(now -> now.value().isPresent())
                     .ifPresent(now -> newest.add(now.modRevision(), version(now)));
         }

@@ -2,7 +2,7 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Subtree;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param versions newest first, without gaps
  * @param end why no older version is listed
  */
-public record RecentVersions(List<KeyNode> versions, End end) {
+public record RecentVersions(List<KeyEntry> versions, End end) {
 
     /** How many versions are kept, including the current one. */
     public static final int MAX_VERSIONS = 5;
@@ -39,7 +39,7 @@ public record RecentVersions(List<KeyNode> versions, End end) {
     }
 
     /** Only the current version. */
-    public static RecentVersions of(KeyNode current) {
+    public static RecentVersions of(KeyEntry current) {
         return limited(List.of(current));
     }
 
@@ -47,8 +47,8 @@ public record RecentVersions(List<KeyNode> versions, End end) {
      * Adds the key's current version. Discards the known history unless that version is the newest known version or
      * directly follows it.
      */
-    public RecentVersions then(KeyNode current) {
-        KeyNode newest = versions.getFirst();
+    public RecentVersions then(KeyEntry current) {
+        KeyEntry newest = versions.getFirst();
         if (!newest.key().equals(current.key()) || newest.createRevision() != current.createRevision()) {
             return of(current);
         }
@@ -67,9 +67,10 @@ public record RecentVersions(List<KeyNode> versions, End end) {
     public RecentVersions complete(PastRevisions revisions) throws InterruptedException {
         RecentVersions known = this;
         while (known.end == End.PENDING) {
-            KeyNode oldest = known.versions.getLast();
+            KeyEntry oldest = known.versions.getLast();
             try {
-                List<KeyNode> found = revisions.keysAt(oldest.modRevision() - 1).readAll(List.of(oldest.key()));
+                List<KeyEntry> found =
+                        revisions.keysAt(oldest.modRevision() - 1).readAll(List.of(oldest.key()));
                 known = found.isEmpty()
                         ? new RecentVersions(known.versions, End.FAILED)
                         : limited(Stream.concat(known.versions.stream(), found.stream())
@@ -81,9 +82,9 @@ public record RecentVersions(List<KeyNode> versions, End end) {
         return known;
     }
 
-    private static RecentVersions limited(List<KeyNode> all) {
-        List<KeyNode> versions = all.stream().limit(MAX_VERSIONS).toList();
-        KeyNode oldest = versions.getLast();
+    private static RecentVersions limited(List<KeyEntry> all) {
+        List<KeyEntry> versions = all.stream().limit(MAX_VERSIONS).toList();
+        KeyEntry oldest = versions.getLast();
         if (oldest.modRevision() == oldest.createRevision()) {
             return new RecentVersions(versions, End.CREATED);
         }

@@ -11,7 +11,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.DirectoryNode;
 import java.util.Optional;
 import java.util.Set;
 import javafx.beans.property.ObjectProperty;
@@ -101,7 +101,8 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
         boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
         if (state.typed().isEmpty()
-                && (isDirectory || state.shown().filter(KeyNode::isDirectory).isPresent())) {
+                && (isDirectory
+                        || state.shown().filter(DirectoryNode.class::isInstance).isPresent())) {
             directory.show(path.orElse(Key.ROOT));
             setCenter(directory);
         } else {

@@ -167,8 +167,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         }
         for (Key key : candidates) {
             try {
-                if (access.read(key)
-                        .node()
+                if (access.findInTree(key)
                         .filter(node -> node.key().equals(key))
                         .isPresent()) {
                     return Optional.of(key);

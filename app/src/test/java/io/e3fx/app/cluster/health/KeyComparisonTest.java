@@ -14,7 +14,7 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -67,8 +67,8 @@ class KeyComparisonTest {
     }
 
     private static Retries.Call<Replica> has(String value, long modRevision, long storeRevision) {
-        KeyNode node = new KeyNode(
-                Key.of("/k"), Optional.of(Bytes.of(value)), false, Optional.empty(), Optional.empty(), modRevision, 1);
+        KeyEntry node = new KeyEntry(
+                Key.of("/k"), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), modRevision, 1);
         return () -> new Replica(Optional.of(node), storeRevision);
     }
 

@@ -9,7 +9,7 @@ import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,10 +86,9 @@ class DraftFilesTest {
 
     @Test
     void persistsLease() throws IOException {
-        KeyNode leased = new KeyNode(
+        KeyEntry leased = new KeyEntry(
                 Key.of("/a"),
                 Optional.of(Bytes.of("old")),
-                false,
                 Optional.of(Instant.EPOCH),
                 Optional.empty(),
                 5,

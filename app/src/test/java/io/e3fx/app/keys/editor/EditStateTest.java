@@ -20,7 +20,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.WriteOutcome;
 import java.time.Instant;
 import java.util.List;
@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 
 class EditStateTest {
 
-    private static final KeyNode BASE = key("/k", "old", 5);
-    private static final KeyNode NEWER = key("/k", "theirs", 8);
+    private static final KeyEntry BASE = key("/k", "old", 5);
+    private static final KeyEntry NEWER = key("/k", "theirs", 8);
     private static final Theirs SAME = new Theirs.Same();
     private static final Note NONE = new Note.None();
     private static final EtcdException PROBLEM = new ClientException(Reason.UNREACHABLE, "nobody");
     private static final Input LEASED_CONFLICT =
-            conflict(new KeyNode(NEWER.key(), NEWER.value(), false, Optional.empty(), Optional.empty(), 7, 1, 42, 2));
+            conflict(new KeyEntry(NEWER.key(), NEWER.value(), Optional.empty(), Optional.empty(), 7, 1, 42, 2));
     private static final Input NO_RESPONSE =
             new Input.Written(new WriteOutcome.Unknown(new ClientException(Reason.OUTCOME_UNKNOWN, "lost")));
 
@@ -85,7 +85,7 @@ class EditStateTest {
 
     @Test
     void showsSavedValue() {
-        KeyNode saved = key("/k", "mine", 6);
+        KeyEntry saved = key("/k", "mine", 6);
         assertThat(saving.next(applied(saved))).isEqualTo(new EditState.Viewing(saved));
     }
 
@@ -132,7 +132,7 @@ class EditStateTest {
 
     @Test
     void detectsAppliedSaveAfterLostResponse() {
-        KeyNode done = key("/k", "mine", 6);
+        KeyEntry done = key("/k", "mine", 6);
         EditState resolving = saving.next(NO_RESPONSE);
         assertThat(resolving.next(new Input.Read(done)))
                 .isEqualTo(new EditState.Viewing(done, ViewNote.SAVE_CONFIRMED));
@@ -198,7 +198,7 @@ class EditStateTest {
 
     @Test
     void warnsBeforeSavingInvalidJson() {
-        KeyNode json = key("/k", "{\"a\": 1}", 5);
+        KeyEntry json = key("/k", "{\"a\": 1}", 5);
         EditState warned = new EditState.Viewing(json)
                 .next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("{\"a\": 1")))
@@ -246,7 +246,7 @@ class EditStateTest {
 
     @Test
     void ttlOnlyChangeIsNotAConflict() {
-        KeyNode renewed = expiring("/k", "old", 8, Instant.EPOCH);
+        KeyEntry renewed = expiring("/k", "old", 8, Instant.EPOCH);
         assertThat(typed.next(new Input.ServerChanged(renewed)))
                 .isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
         assertThat(typed.next(new Input.Read(renewed))).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, NONE));
@@ -254,7 +254,7 @@ class EditStateTest {
 
     @Test
     void saveCanBeRetriedAfterConcurrentTtlRenewal() {
-        KeyNode renewed = key("/k", "old", 8);
+        KeyEntry renewed = key("/k", "old", 8);
         EditState rejected = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
         assertThat(rejected).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
         assertThat(rejected.next(new Input.Save())).isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
@@ -262,7 +262,7 @@ class EditStateTest {
 
     @Test
     void conflictClearsWhenServerValueIsReverted() {
-        KeyNode back = key("/k", "old", 9);
+        KeyEntry back = key("/k", "old", 9);
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(back)))
                 .isEqualTo(new Editing(back, Bytes.of("mine"), SAME, new Note.Renewed()));
@@ -270,7 +270,7 @@ class EditStateTest {
 
     @Test
     void skipsSaveIfServerHasSameValue() {
-        KeyNode same = key("/k", "mine", 8);
+        KeyEntry same = key("/k", "mine", 8);
         EditState shown = new EditState.Viewing(same, ViewNote.UP_TO_DATE);
         assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save()))
                 .isEqualTo(shown);
@@ -287,11 +287,11 @@ class EditStateTest {
 
     @Test
     void changeDuringMergeRemainsAConflict() {
-        KeyNode newest = key("/k", "newest", 9);
+        KeyEntry newest = key("/k", "newest", 9);
         EditState conflict = typed.next(new Input.ServerChanged(NEWER));
         assertThat(conflict.next(new Input.ServerChanged(newest)).next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(newest), NONE));
-        KeyNode back = key("/k", "old", 9);
+        KeyEntry back = key("/k", "old", 9);
         assertThat(conflict.next(new Input.ServerChanged(back)).next(new Input.Merged(Bytes.of("both"), NEWER)))
                 .isEqualTo(new Editing(NEWER, Bytes.of("both"), new Theirs.Changed(back), NONE));
         assertThat(conflict.next(new Input.ServerRemoved(Key.of("/k"), 9, Removal.DELETED))
@@ -302,7 +302,7 @@ class EditStateTest {
     @Test
     void conflictOnUnleasedKeyNeedsNoExtraRead() {
         EditState comparing = saving.next(LEASED_CONFLICT);
-        for (KeyNode current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
+        for (KeyEntry current : List.of(NEWER, key("/k", "old", 8), key("/k", "mine", 8))) {
             assertThat(saving.next(conflict(current))).isEqualTo(comparing.next(new Input.Read(current)));
         }
         assertThat(saving.next(new Input.Written(new WriteOutcome.Conflict(BASE.key(), Optional.empty()))))
@@ -315,11 +315,11 @@ class EditStateTest {
                 .isInstanceOf(EditState.Comparing.class);
     }
 
-    private static Input applied(KeyNode node) {
+    private static Input applied(KeyEntry node) {
         return new Input.Written(new WriteOutcome.Applied(Event.put(node, Optional.empty())));
     }
 
-    private static Input conflict(KeyNode current) {
+    private static Input conflict(KeyEntry current) {
         return new Input.Written(new WriteOutcome.Conflict(current.key(), Optional.of(current)));
     }
 }

@@ -12,6 +12,7 @@ import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
@@ -45,6 +46,17 @@ class EditorViewModelTest {
         editor.save();
         assertThat(keys.value("/k")).contains("new");
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
+    }
+
+    @Test
+    void savesRestoredDraftOfKeyWithKeysBelowIt() {
+        KeyEntry base = (KeyEntry) keys.put("/k", "old").node();
+        keys.put("/k/below", "v");
+        editor.restore(List.of(new Draft(base, Bytes.of("new"))));
+        editor.select(Optional.of(base.key()));
+        editor.save();
+        assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
+        assertThat(editor.stateProperty().get().shown().flatMap(KeyNode::value)).contains(Bytes.of("new"));
     }
 
     @Test
@@ -105,7 +117,8 @@ class EditorViewModelTest {
     }
 
     private Draft draftOfAnotherHistory() {
-        return new Draft(new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
+        return new Draft(
+                (KeyEntry) new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
     }
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.testkit.TestKit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +65,7 @@ class DeletedValuesTest {
                         failure -> assertThat(failure.reason()).isEqualTo(Reason.COMPACTED));
     }
 
-    private Optional<List<KeyNode>> read(List<DeletedKey> deleted) throws EtcdException, InterruptedException {
+    private Optional<List<KeyEntry>> read(List<DeletedKey> deleted) throws EtcdException, InterruptedException {
         return DeletedValues.read(keys.pastRevisions(), deleted, _ -> {});
     }
 

@@ -127,7 +127,7 @@ abstract class OperationsIT {
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
                 .isBetween(Duration.ofSeconds(280), Duration.ofSeconds(300));
         assertThat(other.get("/a/d/_hidden").value().value()).contains(Bytes.of("2"));
-        assertThat(keys.read(Key.of("/a/d/k")).node()).isEmpty();
+        assertThat(keys.findInTree(Key.of("/a/d/k"))).isEmpty();
     }
 
     @ParameterizedTest
@@ -325,7 +325,7 @@ abstract class OperationsIT {
                     ? CuttableProxy.ProxyAction.DROP
                     : CuttableProxy.ProxyAction.FORWARD);
             proxy.dropResponseIf(() -> values("/a").containsValue("saved") && !wasLost.getAndSet(true));
-            KeyNode shown = cut.keys().read(Key.of("/a/k")).node().orElseThrow();
+            KeyNode shown = cut.keys().findInTree(Key.of("/a/k")).orElseThrow();
 
             assertThat(cut.keys()
                             .withRetries(() -> false)
@@ -359,14 +359,14 @@ abstract class OperationsIT {
     }
 
     private KeyNode read(String key) {
-        return assertDoesNotThrow(() -> keys.read(Key.of(key))).node().orElseThrow();
+        return assertDoesNotThrow(() -> keys.findInTree(Key.of(key))).orElseThrow();
     }
 
     private Map<String, String> values(String... directories) {
         Map<String, String> values = new TreeMap<>();
         for (String directory : directories) {
             Key path = Key.of(directory);
-            if (assertDoesNotThrow(() -> keys.read(path)).node().isPresent()) {
+            if (assertDoesNotThrow(() -> keys.findInTree(path)).isPresent()) {
                 assertDoesNotThrow(() -> Subtree.read(keys, path, LIMITS.planned(), _ -> {}))
                         .keys()
                         .forEach(node -> node.value()

@@ -13,6 +13,8 @@ import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,8 +32,9 @@ class QueryTest {
     }
 
     private static KeyNode node(String key, Optional<String> value, Optional<Duration> ttl, long modRevision) {
-        return new KeyNode(
-                Key.of(key), value.map(Bytes::of), value.isEmpty(), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
+        return value.isEmpty()
+                ? new DirectoryNode(Key.of(key), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1)
+                : new KeyEntry(Key.of(key), value.map(Bytes::of), ttl.map(Instant.EPOCH::plus), ttl, modRevision, 1);
     }
 
     private static Query words(String words, Place place) {
@@ -110,8 +113,8 @@ class QueryTest {
 
     @Test
     void kubernetesObjectsAreSearchedAsDecodedAndMaskedText() {
-        KeyNode secret = new KeyNode(
-                Key.of("/s"), Optional.of(Samples.secret("hunter2")), false, Optional.empty(), Optional.empty(), 7, 1);
+        KeyEntry secret = new KeyEntry(
+                Key.of("/s"), Optional.of(Samples.secret("hunter2")), Optional.empty(), Optional.empty(), 7, 1);
 
         assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
         assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();

@@ -2,7 +2,9 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,31 +15,28 @@ public final class KeyNodes {
 
     private KeyNodes() {}
 
-    public static KeyNode key(String key, String value, long modRevision) {
-        return new KeyNode(
+    public static KeyEntry key(String key, String value, long modRevision) {
+        return new KeyEntry(
                 Key.of(key),
                 Optional.of(Bytes.of(value)),
-                false,
                 Optional.empty(),
                 Optional.empty(),
                 modRevision,
                 modRevision);
     }
 
-    public static KeyNode expiring(String key, String value, long modRevision, Instant expiration) {
-        return new KeyNode(
+    public static KeyEntry expiring(String key, String value, long modRevision, Instant expiration) {
+        return new KeyEntry(
                 Key.of(key),
                 Optional.of(Bytes.of(value)),
-                false,
                 Optional.of(expiration),
                 Optional.of(Duration.ofSeconds(1)),
                 modRevision,
                 modRevision);
     }
 
-    public static KeyNode directory(String key, long modRevision, KeyNode... children) {
-        return new KeyNode(
-                Key.of(key), Optional.empty(), true, Optional.empty(), Optional.empty(), modRevision, modRevision);
+    public static DirectoryNode directory(String key, long modRevision, KeyNode... children) {
+        return new DirectoryNode(Key.of(key), Optional.empty(), Optional.empty(), modRevision, modRevision);
     }
 
     /** The line of a key or directory. */
@@ -55,8 +54,9 @@ public final class KeyNodes {
     }
 
     public static Event removal(String label, String key, boolean isDirectory, long modRevision) {
-        KeyNode node = new KeyNode(
-                Key.of(key), Optional.empty(), isDirectory, Optional.empty(), Optional.empty(), modRevision, 1);
+        KeyNode node = isDirectory
+                ? new DirectoryNode(Key.of(key), Optional.empty(), Optional.empty(), modRevision, 1)
+                : new KeyEntry(Key.of(key), Optional.empty(), Optional.empty(), Optional.empty(), modRevision, 1);
         return new Event(Event.Type.DELETE, label, node, Optional.empty());
     }
 }

@@ -15,6 +15,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.transport.Scheduler;
@@ -260,11 +261,10 @@ class KeyTreeBenchmark {
             return new Lookup(Optional.of(KeyNodes.directory(directory.toString(), 1)), 1);
         }
 
-        private static KeyNode withoutValue(KeyNode key) {
-            return new KeyNode(
+        private static KeyEntry withoutValue(KeyNode key) {
+            return new KeyEntry(
                     key.key(),
                     Optional.empty(),
-                    false,
                     Optional.empty(),
                     Optional.empty(),
                     key.modRevision(),
@@ -278,7 +278,7 @@ class KeyTreeBenchmark {
         }
 
         @Override
-        public List<KeyNode> readAll(List<Key> keys) {
+        public List<KeyEntry> readAll(List<Key> keys) {
             return List.of();
         }
     }

@@ -10,7 +10,8 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -41,7 +42,7 @@ class RowPreviewsTest {
             new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));
-    private Function<Key, KeyNode> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
+    private Function<Key, KeyEntry> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
     private List<TreeEntry> rows = List.of();
     private Instant now = Instant.EPOCH;
     private boolean isDown;
@@ -160,7 +161,7 @@ class RowPreviewsTest {
 
     @Test
     void reportsDirectoryMarker() {
-        stored = key -> node(key, Optional.of(KeyNode.DIRECTORY_MARKER.text()), LISTED, 0);
+        stored = key -> node(key, Optional.of(DirectoryNode.MARKER.text()), LISTED, 0);
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         responses.remove().run();
@@ -183,8 +184,8 @@ class RowPreviewsTest {
                 .toList();
     }
 
-    private static KeyNode node(Key key, Optional<String> value, long revision, long lease) {
-        return new KeyNode(key, value.map(Bytes::of), false, Optional.empty(), Optional.empty(), revision, 1, lease, 1);
+    private static KeyEntry node(Key key, Optional<String> value, long revision, long lease) {
+        return new KeyEntry(key, value.map(Bytes::of), Optional.empty(), Optional.empty(), revision, 1, lease, 1);
     }
 
     private void show(List<TreeEntry> entries) {
@@ -210,7 +211,7 @@ class RowPreviewsTest {
 
     private final class Cluster extends UnsupportedKeys {
         @Override
-        public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
+        public List<KeyEntry> readAll(List<Key> keys) throws EtcdException {
             valueRequests.add(keys);
             return result(keys.stream().map(stored).toList());
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -75,8 +75,8 @@ class DeletionCollectorTest {
         }
     }
 
-    private static KeyNode node(String key, long revision) {
-        return new KeyNode(Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), revision, 1);
+    private static KeyEntry node(String key, long revision) {
+        return new KeyEntry(Key.of(key), Optional.empty(), Optional.empty(), Optional.empty(), revision, 1);
     }
 
     private List<String> lines() {

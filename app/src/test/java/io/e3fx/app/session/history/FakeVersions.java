@@ -7,7 +7,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,11 +23,10 @@ public final class FakeVersions implements PastRevisions {
         padding = "x".repeat(paddingBytes);
     }
 
-    public KeyNode version(String key, long version) {
-        return new KeyNode(
+    public KeyEntry version(String key, long version) {
+        return new KeyEntry(
                 Key.of(key),
                 Optional.of(Bytes.of("value" + version + padding)),
-                false,
                 Optional.empty(),
                 Optional.empty(),
                 10 * version,
@@ -59,7 +58,7 @@ public final class FakeVersions implements PastRevisions {
     public KeyAccess keysAt(long revision) {
         return new UnsupportedKeys() {
             @Override
-            public List<KeyNode> readAll(List<Key> keys) throws EtcdException {
+            public List<KeyEntry> readAll(List<Key> keys) throws EtcdException {
                 reads.add(keys.getFirst() + "@" + revision);
                 if (revision < compacted) {
                     throw new RejectedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));

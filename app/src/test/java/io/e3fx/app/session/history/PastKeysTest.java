@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyNode;
-import io.e3fx.client.kv.Listing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,13 +63,13 @@ class PastKeysTest {
     }
 
     private void deleted(String key, long index) {
-        KeyNode gone = new KeyNode(Key.of(key), Optional.empty(), false, Optional.empty(), Optional.empty(), index, 0);
+        KeyEntry gone = new KeyEntry(Key.of(key), Optional.empty(), Optional.empty(), Optional.empty(), index, 0);
         history.add(Event.delete(gone, Optional.of(node(key, "v", index - 1))));
     }
 
-    private static KeyNode node(String key, String value, long index) {
-        return new KeyNode(
-                Key.of(key), Optional.of(Bytes.of(value)), false, Optional.empty(), Optional.empty(), index, index);
+    private static KeyEntry node(String key, String value, long index) {
+        return new KeyEntry(
+                Key.of(key), Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), index, index);
     }
 
     private PastKeys.Deletions deletions(String path) throws Exception {
@@ -93,8 +93,8 @@ class PastKeysTest {
     /** A keyspace with at most one key. */
     private final class OneKey extends UnsupportedKeys {
         @Override
-        public Lookup list(Key directory, Listing listing) {
-            return new Lookup(now, 10);
+        public Optional<KeyNode> get(Key key) {
+            return now;
         }
     }
 }

@@ -2,7 +2,7 @@ package io.e3fx.app.session.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import org.junit.jupiter.api.Test;
 
 class RecentVersionsTest {
@@ -12,7 +12,7 @@ class RecentVersionsTest {
     @Test
     void loadsLongHistoryWithFourReads() throws InterruptedException {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1000)).complete(past);
-        assertThat(recent.versions()).extracting(KeyNode::version).containsExactly(1000L, 999L, 998L, 997L, 996L);
+        assertThat(recent.versions()).extracting(KeyEntry::version).containsExactly(1000L, 999L, 998L, 997L, 996L);
         assertThat(recent.end()).isEqualTo(RecentVersions.End.LIMIT);
         assertThat(past.reads()).hasSize(4);
     }
@@ -22,7 +22,7 @@ class RecentVersionsTest {
         RecentVersions recent = RecentVersions.of(past.version("/a", 1))
                 .then(past.version("/a", 2))
                 .complete(past);
-        assertThat(recent.versions()).extracting(KeyNode::version).containsExactly(2L, 1L);
+        assertThat(recent.versions()).extracting(KeyEntry::version).containsExactly(2L, 1L);
         assertThat(recent.end()).isEqualTo(RecentVersions.End.CREATED);
         assertThat(past.reads()).isEmpty();
     }
@@ -38,7 +38,7 @@ class RecentVersionsTest {
     void stopsAtCompactedRevision() throws InterruptedException {
         past.compact(25);
         RecentVersions recent = RecentVersions.of(past.version("/a", 3)).complete(past);
-        assertThat(recent.versions()).extracting(KeyNode::version).containsExactly(3L, 2L);
+        assertThat(recent.versions()).extracting(KeyEntry::version).containsExactly(3L, 2L);
         assertThat(recent.end()).isEqualTo(RecentVersions.End.COMPACTED);
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.session.history;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
@@ -18,6 +19,11 @@ import java.util.function.BooleanSupplier;
 /** A base for stubs: every request that is not overridden fails the test. */
 public class UnsupportedKeys implements KeyAccess {
     @Override
+    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected read");
+    }
+
+    @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected listing");
     }
@@ -28,7 +34,7 @@ public class UnsupportedKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected read");
     }
 

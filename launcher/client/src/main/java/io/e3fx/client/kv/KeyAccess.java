@@ -13,12 +13,15 @@ import java.util.function.BooleanSupplier;
  * which is unknown if the thread is interrupted. Thread-safe.
  */
 public interface KeyAccess {
-    /** The entry under a name, if any, as of a revision of the responding member. */
+    /** The tree node at a path, if any, as of a revision of the responding member. */
     record Lookup(Optional<KeyNode> node, long revision) {}
 
-    /** Reads one node of the tree, without its children. */
-    default Lookup read(Key key) throws EtcdException, InterruptedException {
-        return list(key, Listing.NONE);
+    /** Reads what is stored under exactly this name, with its TTL. Only a v2 store can return a directory. */
+    Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException;
+
+    /** Finds what the tree shows at a path. This costs a listing, because keys below the path make it a directory. */
+    default Optional<KeyNode> findInTree(Key path) throws EtcdException, InterruptedException {
+        return list(path, Listing.NONE).node();
     }
 
     /** Reads one node of the tree and streams its children. An exception of the listing ends the read. */
@@ -28,7 +31,7 @@ public interface KeyAccess {
     Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException;
 
     /** Reads the values that a listing has omitted, without TTLs. Missing and unreadable keys are left out. */
-    List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException;
+    List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException;
 
     /** When a lease expires; absent if the user may not read it. */
     Optional<Instant> leaseExpiration(long lease) throws EtcdException, InterruptedException;

@@ -7,71 +7,51 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A key or directory as reported by a member. Immutable. The v2 API replaces invalid UTF-8 with U+FFFD.
- *
- * @param value absent for a directory and in a delete event
- * @param expiration absent if the node does not expire
- * @param ttl the remaining TTL at the time of the response, rounded up to seconds; absent if the node does not expire,
- *     or has expired but is not deleted yet
- * @param modRevision the revision of the last change, which v2 calls modifiedIndex; 0 for the root
- * @param createRevision the revision of the creation, which v2 calls createdIndex; 0 for the root
- * @param lease the v3 lease ID, or 0. A key with a lease expires even if its TTL was not read
- * @param version the number of writes to the v3 key since its creation; 0 if unknown
+ * What a row of the key tree, an event or a write outcome refers to. Code that handles only keys uses {@link KeyEntry}.
+ * Immutable.
  */
-public record KeyNode(
-        Key key,
-        Optional<Bytes> value,
-        boolean isDirectory,
-        Optional<Instant> expiration,
-        Optional<Duration> ttl,
+public sealed interface KeyNode permits KeyEntry, DirectoryNode {
 
-        long modRevision,
-        long createRevision,
-        long lease,
-        long version) {
+    Key key();
 
-    /** The value of the keys by which e3w, a web tool, stores directories. */
-    public static final Bytes DIRECTORY_MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
+    /** Absent for a directory, in a delete event, and if values were not requested. */
+    Optional<Bytes> value();
 
-    /** A node without a lease. */
-    public KeyNode(
-            Key key,
-            Optional<Bytes> value,
-            boolean isDirectory,
-            Optional<Instant> expiration,
-            Optional<Duration> ttl,
-            long modRevision,
-            long createRevision) {
-        this(key, value, isDirectory, expiration, ttl, modRevision, createRevision, 0, 0);
-    }
+    /** Absent if the node does not expire. */
+    Optional<Instant> expiration();
 
-    /** A directory without a TTL or revisions. */
-    public static KeyNode directory(Key path) {
-        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), 0, 0);
-    }
+    /**
+     * The remaining TTL at the time of the response, rounded up to seconds; absent if the node does not expire, or has
+     * expired but is not deleted yet.
+     */
+    Optional<Duration> ttl();
+
+    /** The revision of the last change, which v2 calls modifiedIndex. */
+    long modRevision();
+
+    /** The revision of the creation, which v2 calls createdIndex. */
+    long createRevision();
+
+    /** The v3 lease ID, or 0. A key with a lease expires even if its TTL was not read. */
+    long lease();
 
     /** Returns a copy with another key. */
-    public KeyNode at(Key other) {
-        return new KeyNode(other, value, isDirectory, expiration, ttl, modRevision, createRevision, lease, version);
-    }
-
-    /** Whether this is a marker key, which the tree displays as a directory. */
-    public boolean isDirectoryMarker() {
-        return value.filter(DIRECTORY_MARKER::equals).isPresent();
-    }
+    KeyNode at(Key other);
 
     /** Whether the node has a lease or a TTL. */
-    public boolean expires() {
-        return lease != 0 || expiration.isPresent();
+    default boolean expires() {
+        return lease() != 0 || expiration().isPresent();
     }
 
     /** The remaining TTL, at least one second for a key that is about to expire; absent if it has none or is unknown. */
-    public Optional<Duration> remainingTtl() {
-        return ttl.filter(Duration::isPositive).or(() -> expiration.map(_ -> Duration.ofSeconds(1)));
+    default Optional<Duration> remainingTtl() {
+        return ttl().filter(Duration::isPositive).or(() -> expiration().map(_ -> Duration.ofSeconds(1)));
     }
 
     /** Returns the TTL argument that gives a key in the same cluster this node's lease or remaining TTL. */
-    public Ttl sameTtl() {
-        return lease != 0 ? new Ttl.OnLease(lease) : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
+    default Ttl sameTtl() {
+        return lease() != 0
+                ? new Ttl.OnLease(lease())
+                : remainingTtl().map(Ttl::of).orElse(Ttl.NONE);
     }
 }

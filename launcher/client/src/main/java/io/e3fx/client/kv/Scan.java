@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A read of many keys, streamed page by page. A {@linkplain KeyNode#isDirectoryMarker directory marker} is an ordinary key.
+ * A read of many keys, streamed page by page. A {@linkplain DirectoryNode#MARKER directory marker} is an ordinary key.
  *
  * @param paths read in this order; they must not overlap
  * @param wantsValues if false, entries may lack their values, TTLs and leases
@@ -39,15 +39,13 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
          * reports keys in order, except that a key may follow those that begin with it: only they show whether it is an
          * own key.
          */
-        void entry(KeyNode entry) throws EtcdException;
+        void entry(KeyEntry entry) throws EtcdException;
 
         /** Receives a stored subdirectory before its contents. A store with revisions has none. */
-        default void subdirectory(KeyNode directory) throws EtcdException {
-            entry(directory);
-        }
+        default void subdirectory(DirectoryNode directory) throws EtcdException {}
 
         /** Whether to read the TTL of this entry, which may cost one request per lease. */
-        default boolean wantsTtl(KeyNode entry) {
+        default boolean wantsTtl(KeyEntry entry) {
             return true;
         }
 
@@ -55,7 +53,7 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
          * Called after the children of a stored directory, including one at a path of the scan. Not called for a directory
          * that was deleted since its parent was listed.
          */
-        default void listed(KeyNode directory, boolean isEmpty) throws EtcdException {}
+        default void listed(DirectoryNode directory, boolean isEmpty) throws EtcdException {}
 
         /** Called after each page. The next one is not requested until this returns. */
         default void pageEnded(Page page) throws InterruptedException {}

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param omitsHiddenKeys whether the store may have left keys out of its listings
  */
 public record Subtree(
-        List<KeyNode> keys, List<StoredDirectory> directories, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+        List<KeyEntry> keys, List<StoredDirectory> directories, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
     /** A directory and its index among all listed keys and directories. */
-    public record StoredDirectory(KeyNode node, int listingIndex) {}
+    public record StoredDirectory(DirectoryNode node, int listingIndex) {}
 
     /**
      * Limits on a read.
@@ -51,18 +51,18 @@ public record Subtree(
     }
 
     /** Creates a subtree with no unreadable or hidden parts. */
-    public static Subtree of(List<KeyNode> listing) {
+    public static Subtree of(List<? extends KeyNode> listing) {
         return of(listing, List.of(), false);
     }
 
-    private static Subtree of(List<KeyNode> listing, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
-        List<KeyNode> keys = new ArrayList<>();
+    private static Subtree of(List<? extends KeyNode> listing, List<KeyRange> unreadable, boolean omitsHiddenKeys) {
+        List<KeyEntry> keys = new ArrayList<>();
         List<StoredDirectory> directories = new ArrayList<>();
         for (KeyNode node : listing) {
-            if (node.isDirectory()) {
-                directories.add(new StoredDirectory(node, keys.size() + directories.size()));
-            } else {
-                keys.add(node);
+            switch (node) {
+                case KeyEntry key -> keys.add(key);
+                case DirectoryNode directory ->
+                    directories.add(new StoredDirectory(directory, keys.size() + directories.size()));
             }
         }
         return new Subtree(keys, directories, unreadable, omitsHiddenKeys);
@@ -124,14 +124,23 @@ public record Subtree(
         }
 
         @Override
-        public void entry(KeyNode entry) throws TooLargeException {
-            nodes.add(entry);
-            valueBytes += valueBytes(entry);
+        public void entry(KeyEntry entry) throws TooLargeException {
+            add(entry);
+        }
+
+        @Override
+        public void subdirectory(DirectoryNode directory) throws TooLargeException {
+            add(directory);
+        }
+
+        private void add(KeyNode node) throws TooLargeException {
+            nodes.add(node);
+            valueBytes += valueBytes(node);
             bounds.check(nodes.size(), valueBytes);
         }
 
         @Override
-        public void listed(KeyNode directory, boolean isEmpty) throws TooLargeException {
+        public void listed(DirectoryNode directory, boolean isEmpty) throws TooLargeException {
             listed.add(directory.key());
             if (directory.key().equals(top)) {
                 nodes.addFirst(directory);
@@ -155,7 +164,7 @@ public record Subtree(
         /** Leaves out the directories that were deleted during the read. */
         List<KeyNode> existing() {
             return nodes.stream()
-                    .filter(node -> !node.isDirectory() || listed.contains(node.key()))
+                    .filter(node -> node instanceof KeyEntry || listed.contains(node.key()))
                     .toList();
         }
     }

@@ -4,6 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import java.util.ArrayDeque;
@@ -64,7 +65,7 @@ final class BoundedCount implements Listing {
 
     @Override
     public void child(KeyNode child) {
-        if (!child.isDirectory()) {
+        if (child instanceof KeyEntry) {
             if (keys == MAX_KEYS) {
                 throw new LimitReached();
             }

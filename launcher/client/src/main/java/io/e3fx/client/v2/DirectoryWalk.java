@@ -4,7 +4,9 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Listing;
@@ -56,11 +58,11 @@ public final class DirectoryWalk {
                 throw RejectedException.notFound(path);
             }
             response.begin();
-        } else if (node.get().isDirectory()) {
+        } else if (node.get() instanceof DirectoryNode directory) {
             hasListed = true;
-            sink.listed(node.get(), response.isEmpty);
-        } else if (!isBelow) {
-            sink.entry(node.get());
+            sink.listed(directory, response.isEmpty);
+        } else if (!isBelow && node.get() instanceof KeyEntry entry) {
+            sink.entry(entry);
         }
         return isBelow ? response.directories.reversed() : response.directories;
     }
@@ -120,11 +122,12 @@ public final class DirectoryWalk {
         public void child(KeyNode child) {
             isEmpty = false;
             try {
-                if (child.isDirectory()) {
-                    directories.add(child.key());
-                    sink.subdirectory(child);
-                } else {
-                    sink.entry(child);
+                switch (child) {
+                    case KeyEntry entry -> sink.entry(entry);
+                    case DirectoryNode directory -> {
+                        directories.add(directory.key());
+                        sink.subdirectory(directory);
+                    }
                 }
             } catch (EtcdException failure) {
                 throw new SinkException(failure);

@@ -1,8 +1,8 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
-import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -13,7 +13,7 @@ public sealed interface DirectoryWrite extends Write.Extension {
     static boolean isAlreadyThere(Write write, WriteOutcome outcome) {
         return write instanceof Create
                 && outcome instanceof WriteOutcome.Conflict conflict
-                && conflict.current().filter(KeyNode::isDirectory).isPresent();
+                && conflict.current().filter(DirectoryNode.class::isInstance).isPresent();
     }
 
     @Override

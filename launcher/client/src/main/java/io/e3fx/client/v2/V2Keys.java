@@ -8,9 +8,11 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.LostBytes;
@@ -47,6 +49,12 @@ final class V2Keys implements KeyAccess {
         return new V2Keys(client, cluster, scheduler, Retries.forTask(scheduler, isCancelled));
     }
 
+    /** The API has one request for keys and directories. */
+    @Override
+    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+        return findInTree(key);
+    }
+
     @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         try {
@@ -68,7 +76,7 @@ final class V2Keys implements KeyAccess {
 
     /** A v2 listing omits no values. */
     @Override
-    public List<KeyNode> readAll(List<Key> keys) {
+    public List<KeyEntry> readAll(List<Key> keys) {
         return List.of();
     }
 
@@ -153,10 +161,10 @@ final class V2Keys implements KeyAccess {
                 return Optional.of(new WriteOutcome.Conflict(key, Optional.empty()));
             }
             if (error.is(ErrorCode.COMPARE_FAILED)) {
-                return Optional.of(new WriteOutcome.Conflict(key, read(key).node()));
+                return Optional.of(new WriteOutcome.Conflict(key, get(key)));
             }
             if (error.is(ErrorCode.KEY_EXISTS)) {
-                return read(key).node().map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
+                return get(key).map(current -> new WriteOutcome.Conflict(key, Optional.of(current)));
             }
         } catch (EtcdException _) {
             // The caller reports the write's own error.
@@ -193,7 +201,7 @@ final class V2Keys implements KeyAccess {
         return switch (write) {
             case Write.Put put -> node.value().equals(Optional.of(put.value()));
             case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _ -> !event.isExpiry();
-            case Write.Extension _ -> node.isDirectory();
+            case Write.Extension _ -> node instanceof DirectoryNode;
             case Write.Append _, Write.SetTtl _ -> false;
         };
     }

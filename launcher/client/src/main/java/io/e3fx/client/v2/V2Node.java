@@ -2,6 +2,8 @@ package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +31,8 @@ public record V2Node(
 
     /** Converts this node to the model, which has no children. */
     public KeyNode entry() {
-        return new KeyNode(key, value, isDirectory, expiration, ttl, modRevision, createRevision);
+        return isDirectory
+                ? new DirectoryNode(key, expiration, ttl, modRevision, createRevision)
+                : new KeyEntry(key, value, expiration, ttl, modRevision, createRevision);
     }
 }

@@ -7,6 +7,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
 import io.e3fx.client.kv.WatchStream;
@@ -179,7 +180,7 @@ final class ChangeStream implements WatchStream {
     /** The next watch receives these events again, and must report their new directories again. */
     private void discardHeld() {
         ready.stream()
-                .filter(event -> event.isCreate() && event.node().isDirectory())
+                .filter(event -> event.isCreate() && event.node() instanceof DirectoryNode)
                 .forEach(event -> directories.remove(event.node().key()));
         ready.clear();
     }
@@ -311,7 +312,7 @@ final class ChangeStream implements WatchStream {
         if (!directory.isRoot() && !directories.contains(directory)) {
             noteDirectories(directory, createRevision);
             directories.add(directory);
-            ready.add(Event.create(Pairs.directory(directory, createRevision)));
+            ready.add(Event.create(new DirectoryNode(directory, createRevision)));
         }
     }
 

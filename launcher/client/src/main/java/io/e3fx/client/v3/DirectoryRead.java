@@ -3,7 +3,7 @@ package io.e3fx.client.v3;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -179,7 +179,7 @@ final class DirectoryRead {
         Key path = calls.path(name);
         directories.add(path);
         count++;
-        listing.child(Pairs.directory(path, 0));
+        listing.child(new DirectoryNode(path));
     }
 
     private void key(KeyValue pair) throws EtcdException, InterruptedException {
@@ -197,7 +197,6 @@ final class DirectoryRead {
     }
 
     private void emit(KeyValue pair) throws EtcdException, InterruptedException {
-        KeyNode node = leases.withTtl(Pairs.key(calls.path(pair.getKey()), pair));
-        listing.child(node);
+        listing.child(leases.treeNode(calls.path(pair.getKey()), pair));
     }
 }

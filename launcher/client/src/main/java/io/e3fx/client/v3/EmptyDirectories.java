@@ -2,6 +2,7 @@ package io.e3fx.client.v3;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.Pairs;
@@ -82,7 +83,7 @@ final class EmptyDirectories {
         List<Event> events = new ArrayList<>();
         for (Key directory : empty) {
             shown.remove(directory);
-            events.add(Event.delete(Pairs.directory(directory, revision), Optional.empty()));
+            events.add(Event.delete(new DirectoryNode(directory, revision), Optional.empty()));
             sameName.getOrDefault(directory, List.of()).stream()
                     .flatMap(response -> response.getKvsList().stream())
                     .forEach(pair -> events.add(uncovered(directory, pair, revision)));

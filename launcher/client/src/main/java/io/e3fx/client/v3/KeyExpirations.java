@@ -1,10 +1,14 @@
 package io.e3fx.client.v3;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseGrantRequest;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import java.time.Duration;
@@ -40,16 +44,21 @@ final class KeyExpirations {
         return left;
     }
 
+    /** The tree node of a key, with its TTL. */
+    KeyNode treeNode(Key path, KeyValue pair) throws EtcdException, InterruptedException {
+        KeyNode node = Pairs.key(path, pair);
+        return node instanceof KeyEntry entry ? withTtl(entry) : node;
+    }
+
     /** The key with the remaining TTL of its lease. */
-    KeyNode withTtl(KeyNode node) throws EtcdException, InterruptedException {
+    KeyEntry withTtl(KeyEntry node) throws EtcdException, InterruptedException {
         return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
     }
 
-    KeyNode withTtl(KeyNode node, Optional<Duration> ttl) {
-        return new KeyNode(
+    KeyEntry withTtl(KeyEntry node, Optional<Duration> ttl) {
+        return new KeyEntry(
                 node.key(),
                 node.value(),
-                node.isDirectory(),
                 ttl.map(calls.scheduler().instant()::plus),
                 ttl,
                 node.modRevision(),

@@ -6,6 +6,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Step;
@@ -238,7 +239,7 @@ final class MutationRun {
             split(batch);
         } else {
             Write write = parts.getFirst().write();
-            KeyNode directory = Pairs.directory(write.key(), 0);
+            KeyNode directory = new DirectoryNode(write.key());
             report(List.of(
                     new Step(batch.getFirst(), write, new WriteOutcome.Conflict(write.key(), Optional.of(directory)))));
         }

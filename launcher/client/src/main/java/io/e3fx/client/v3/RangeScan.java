@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.transport.Endpoint;
@@ -171,7 +171,7 @@ final class RangeScan {
         }
 
         private void report(Key key, KeyValue pair) throws EtcdException, InterruptedException {
-            KeyNode node = wantsValues ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
+            KeyEntry node = wantsValues ? Pairs.withValue(key, pair) : Pairs.withoutValue(key, pair);
             boolean needsTtl = pair.getLease() != 0 && wantsValues && sink.wantsTtl(node);
             sink.entry(needsTtl ? retries.read(() -> leases.withTtl(node)) : node);
         }

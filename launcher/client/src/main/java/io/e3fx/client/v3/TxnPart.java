@@ -1,6 +1,7 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -109,7 +110,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
     /** Returns the event, without TTLs, that this part causes if applied at the given revision. */
     Event event(Optional<KeyValue> before, long revision) {
         return isTree()
-                ? Event.delete(Pairs.directory(write.key(), revision), Optional.empty())
+                ? Event.delete(new DirectoryNode(write.key(), revision), Optional.empty())
                 : Pairs.event(write.key(), before, after(before, revision), revision);
     }
 

@@ -7,8 +7,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.Retries;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Listing;
@@ -65,6 +67,26 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
+    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+        ByteString name = Pairs.bytes(key.bytes());
+        return retries.read(() -> {
+            if (calls.readableOf(ByteRange.only(name)).isEmpty()) {
+                throw GrpcErrors.rejected(
+                        Reason.PERMISSION_DENIED,
+                        "permission denied",
+                        key,
+                        0,
+                        client.endpoints().getFirst());
+            }
+            RangeResponse found =
+                    new RangeReader(calls, 0).read(RangeRequest.newBuilder().setKey(name));
+            return found.getKvsCount() == 0
+                    ? Optional.empty()
+                    : Optional.of(new KeyExpirations(calls).withTtl(Pairs.withValue(key, found.getKvs(0))));
+        });
+    }
+
+    @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         return retries.read(() -> listOnce(directory, listing));
     }
@@ -102,7 +124,7 @@ final class V3Keys implements KeyAccess, Revisions {
             if (own.isPresent() && !isMarked) {
                 listing.child(listing.wantsValues() ? key(path.own(), own.get()) : Pairs.key(path.own(), own.get()));
             }
-            return new Lookup(Optional.of(Pairs.directory(path, 0)), revision);
+            return new Lookup(Optional.of(new DirectoryNode(path)), revision);
         }
         if (!mayHaveOwn
                 && calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix()))).isEmpty()) {
@@ -112,7 +134,7 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     private KeyNode key(Key path, KeyValue pair) throws EtcdException, InterruptedException {
-        return new KeyExpirations(calls).withTtl(Pairs.key(path, pair));
+        return new KeyExpirations(calls).treeNode(path, pair);
     }
 
     /** A range of a directory's keys whose child names all follow the same prefix. */
@@ -137,11 +159,11 @@ final class V3Keys implements KeyAccess, Revisions {
     }
 
     @Override
-    public List<KeyNode> readAll(List<Key> keys) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         return retries.read(() -> readAllOnce(keys));
     }
 
-    private List<KeyNode> readAllOnce(List<Key> keys) throws EtcdException, InterruptedException {
+    private List<KeyEntry> readAllOnce(List<Key> keys) throws EtcdException, InterruptedException {
         List<Key> readable = new ArrayList<>();
         for (Key key : keys) {
             if (!calls.readableOf(ByteRange.only(Pairs.bytes(key.bytes()))).isEmpty()) {
@@ -152,7 +174,7 @@ final class V3Keys implements KeyAccess, Revisions {
                 .readAll(readable.stream()
                         .map(key -> RangeRequest.newBuilder().setKey(Pairs.bytes(key.bytes())))
                         .toList());
-        List<KeyNode> nodes = new ArrayList<>();
+        List<KeyEntry> nodes = new ArrayList<>();
         for (int i = 0; i < responses.size(); i++) {
             for (KeyValue pair : responses.get(i).getKvsList()) {
                 nodes.add(Pairs.withValue(readable.get(i), pair));
@@ -261,8 +283,8 @@ final class V3Keys implements KeyAccess, Revisions {
 
         long grantedSeconds = MutationLeases.grantedSeconds(write);
         KeyExpirations expirations = new KeyExpirations(calls);
-        KeyNode node = grantedSeconds > 0
-                ? expirations.withTtl(event.node(), Optional.of(Duration.ofSeconds(grantedSeconds)))
+        KeyNode node = grantedSeconds > 0 && event.node() instanceof KeyEntry written
+                ? expirations.withTtl(written, Optional.of(Duration.ofSeconds(grantedSeconds)))
                 : withTtl(event.node(), expirations);
         Optional<KeyNode> previous = event.prevNode().isPresent()
                 ? Optional.of(withTtl(event.prevNode().get(), expirations))
@@ -272,7 +294,7 @@ final class V3Keys implements KeyAccess, Revisions {
 
     private static KeyNode withTtl(KeyNode node, KeyExpirations expirations) throws InterruptedException {
         try {
-            return expirations.withTtl(node);
+            return node instanceof KeyEntry entry ? expirations.withTtl(entry) : node;
         } catch (EtcdException _) {
             // The write was applied anyway.
             return node;

@@ -19,10 +19,9 @@ class KeyNodeTest {
     @NullSource
     @ValueSource(longs = {1, 0, -2})
     void reportsOneSecondTtlJustBeforeExpiry(@Nullable Long ttlSeconds) {
-        KeyNode node = new KeyNode(
+        KeyEntry node = new KeyEntry(
                 Key.of("/a"),
                 Optional.of(Bytes.of("v")),
-                false,
                 Optional.of(Instant.EPOCH),
                 Optional.ofNullable(ttlSeconds).map(Duration::ofSeconds),
                 1,

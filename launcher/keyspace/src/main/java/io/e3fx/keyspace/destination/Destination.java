@@ -2,6 +2,7 @@ package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Mutation;
@@ -22,17 +23,21 @@ public interface Destination {
      * @param directories those that the source or the destination stores; empty from v3 to v3
      * @param unreadable the ranges with targets that the user may not read
      */
-    record Targets(List<PlanItem> puts, List<PlanItem> directories, List<KeyRange> unreadable) {}
+    record Targets(List<PlanItem<KeyEntry>> puts, List<PlanItem<KeyNode>> directories, List<KeyRange> unreadable) {}
 
     /**
      * What a run does with the keys of a plan.
      *
      * @param ttl gives the TTL of a source's copy; absent if it has expired
      */
-    record Puts(List<PlanItem> sent, List<PlanItem> skipped, boolean isMove, Function<KeyNode, Optional<Ttl>> ttl) {}
+    record Puts(
+            List<PlanItem<KeyEntry>> sent,
+            List<PlanItem<KeyEntry>> skipped,
+            boolean isMove,
+            Function<KeyNode, Optional<Ttl>> ttl) {}
 
     /** The writes of one item. */
-    record Step(PlanItem item, Mutation.Group group) {}
+    record Step(PlanItem<?> item, Mutation.Group group) {}
 
     /** Finds the targets that exist or cannot be written. */
     Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException;
@@ -41,7 +46,7 @@ public interface Destination {
     int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException;
 
     /** Returns the writes that the directories need in addition to the puts, and reports those that cannot be copied. */
-    List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip);
+    List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip);
 
     /** Why a write was not applied; absent if it has become unnecessary. */
     default Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {

@@ -7,6 +7,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Revisions;
@@ -33,12 +34,13 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     /** Reads only the targets themselves, however many other keys share their prefixes. */
     @Override
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
-        List<PlanItem> wanted = sources.stream().flatMap(PlanSource::puts).toList();
+        List<PlanItem<KeyEntry>> wanted =
+                sources.stream().flatMap(PlanSource::puts).toList();
         List<Key> targets = wanted.stream().map(PlanItem::target).toList();
-        Map<Bytes, KeyNode> existing = new HashMap<>();
+        Map<Bytes, KeyEntry> existing = new HashMap<>();
         long bytes = 0;
         for (int from = 0; from < targets.size(); from += BATCH_KEYS) {
-            for (KeyNode node : keys.readAll(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)))) {
+            for (KeyEntry node : keys.readAll(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)))) {
                 existing.put(node.key().bytes(), node);
                 bytes += Subtree.valueBytes(node);
             }
@@ -49,16 +51,16 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
         List<KeyRange> unreadable = revisions.unreadable().stream()
                 .filter(range -> targets.stream().anyMatch(range::contains))
                 .toList();
-        List<PlanItem> puts = wanted.stream()
+        List<PlanItem<KeyEntry>> puts = wanted.stream()
                 .map(item -> unreadable.stream().anyMatch(range -> range.contains(item.target()))
                         ? item.blocked(Blocked.Reason.UNREADABLE)
                         : Optional.ofNullable(existing.get(item.target().bytes()))
                                 .map(item::takenBy)
                                 .orElse(item))
                 .toList();
-        List<PlanItem> stored = sources.stream()
-                .flatMap(source ->
-                        source.subtree().directories().stream().map(directory -> source.item(directory.node())))
+        List<PlanItem<KeyNode>> stored = sources.stream()
+                .flatMap(source -> source.subtree().directories().stream()
+                        .map(directory -> source.<KeyNode>item(directory.node())))
                 .toList();
         return new Targets(puts, stored, unreadable);
     }
@@ -70,7 +72,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
 
     /** A prefix needs no write, but cannot keep the TTL of a v2 directory. */
     @Override
-    public List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip) {
+    public List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip) {
         directories.stream()
                 .filter(item -> item.source().expires())
                 .map(item -> puts.ttl().apply(item.source()).isPresent()

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.Optional;
@@ -11,8 +12,8 @@ import java.util.Optional;
  * @param existing the conflicting key at the target, if any
  * @param blocker why the item is blocked, if it is
  */
-public record PlanItem(
-        KeyNode source, Key target, TargetState place, Optional<KeyNode> existing, Optional<Blocked> blocker) {
+public record PlanItem<S extends KeyNode>(
+        S source, Key target, TargetState place, Optional<KeyEntry> existing, Optional<Blocked> blocker) {
     /** The current state of a target. */
     public enum TargetState {
         /** The target does not exist. */
@@ -27,20 +28,20 @@ public record PlanItem(
         BLOCKED
     }
 
-    public PlanItem(KeyNode source, Key target, TargetState place) {
+    public PlanItem(S source, Key target, TargetState place) {
         this(source, target, place, Optional.empty(), Optional.empty());
     }
 
-    public PlanItem takenBy(KeyNode current) {
-        return new PlanItem(source, target, TargetState.TAKEN, Optional.of(current), Optional.empty());
+    public PlanItem<S> takenBy(KeyEntry current) {
+        return new PlanItem<>(source, target, TargetState.TAKEN, Optional.of(current), Optional.empty());
     }
 
-    public PlanItem blocked(Blocked.Reason reason) {
+    public PlanItem<S> blocked(Blocked.Reason reason) {
         return blocked(reason, target);
     }
 
-    public PlanItem blocked(Blocked.Reason reason, Key cause) {
-        return new PlanItem(
+    public PlanItem<S> blocked(Blocked.Reason reason, Key cause) {
+        return new PlanItem<>(
                 source, target, TargetState.BLOCKED, Optional.empty(), Optional.of(new Blocked(target, reason, cause)));
     }
 }

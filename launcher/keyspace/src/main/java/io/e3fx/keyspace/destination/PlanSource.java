@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.destination;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import java.util.stream.Stream;
@@ -8,11 +9,11 @@ import java.util.stream.Stream;
 /** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
 public record PlanSource(Subtree subtree, Key top, Key target) {
     /** The item for an entry, before its target is read. */
-    public PlanItem item(KeyNode entry) {
-        return new PlanItem(entry, entry.key().moved(top, target), PlanItem.TargetState.FREE);
+    public <S extends KeyNode> PlanItem<S> item(S entry) {
+        return new PlanItem<>(entry, entry.key().moved(top, target), PlanItem.TargetState.FREE);
     }
 
-    public Stream<PlanItem> puts() {
+    public Stream<PlanItem<KeyEntry>> puts() {
         return subtree.keys().stream().map(this::item);
     }
 }

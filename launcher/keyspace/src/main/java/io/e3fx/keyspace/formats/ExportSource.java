@@ -3,8 +3,9 @@ package io.e3fx.keyspace.formats;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.keyspace.formats.FileContents.Naming;
@@ -61,10 +62,10 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     }
 
     @Override
-    public void entry(KeyNode node) {
+    public void entry(KeyEntry node) {
 
         Key key = node.key();
-        if (node.isDirectoryMarker()) {
+        if (DirectoryNode.isMarker(node)) {
             losses.add(Loss.MARKER, key.toString());
             return;
         }
@@ -98,10 +99,7 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
     }
 
     @Override
-    public void subdirectory(KeyNode directory) {}
-
-    @Override
-    public void listed(KeyNode node, boolean isEmpty) {
+    public void listed(DirectoryNode node, boolean isEmpty) {
         if (isEmpty || node.expires()) {
             losses.add(isEmpty ? Loss.EMPTY_DIRECTORY : Loss.TTL, node.key().toString());
         }

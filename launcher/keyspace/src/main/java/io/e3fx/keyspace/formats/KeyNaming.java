@@ -2,7 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Subtree;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     public Wanted wanted(FileContents contents, Bytes prefix, Key top, Instant now) {
         Bytes start = contents.naming() == FileContents.Naming.WHOLE ? beforeWholeKeys(contents, prefix, top) : prefix;
         Losses.Collector losses = new Losses.Collector();
-        List<KeyNode> keys = new ArrayList<>();
+        List<KeyEntry> keys = new ArrayList<>();
         Set<Key> directories = new HashSet<>();
         for (FileEntry entry : contents.entries()) {
             Bytes name = start.concat(entry.name());
@@ -96,7 +96,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 : prefix;
     }
 
-    private static KeyNode node(Key path, FileEntry entry, Instant now) {
-        return new KeyNode(path, Optional.of(entry.value()), false, entry.ttl().map(now::plus), entry.ttl(), 0, 0);
+    private static KeyEntry node(Key path, FileEntry entry, Instant now) {
+        return new KeyEntry(path, Optional.of(entry.value()), entry.ttl().map(now::plus), entry.ttl(), 0, 0);
     }
 }

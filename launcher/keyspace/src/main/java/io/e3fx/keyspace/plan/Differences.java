@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param uncertain keys that were not found at the source, but may be in a part that was not read
  * @param losses the parts of a file that cannot be imported
  */
-public record Differences(Plan plan, List<KeyNode> onlyHere, List<KeyNode> uncertain, Losses losses) {
+public record Differences(Plan plan, List<KeyEntry> onlyHere, List<KeyEntry> uncertain, Losses losses) {
     public Differences {
         onlyHere = List.copyOf(onlyHere);
         uncertain = List.copyOf(uncertain);
@@ -49,14 +49,14 @@ public record Differences(Plan plan, List<KeyNode> onlyHere, List<KeyNode> uncer
                 .toList();
     }
 
-    private static KeyDifference difference(PlanItem item) {
+    private static KeyDifference difference(PlanItem<KeyEntry> item) {
         Kind kind = switch (item.place()) {
             case FREE, MERGED -> Kind.NEW;
             case SAME -> Kind.SAME;
             case TAKEN -> Kind.CHANGED;
             case BLOCKED -> Kind.BLOCKED;
         };
-        Optional<KeyNode> wanted = Optional.of(item.source());
+        Optional<KeyEntry> wanted = Optional.of(item.source());
         return new KeyDifference(
                 item.target(), kind, kind == Kind.SAME ? wanted : item.existing(), wanted, item.blocker());
     }

@@ -3,6 +3,8 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.keyspace.formats.UserFiles;
@@ -85,7 +87,7 @@ public final class FileImportPlanner {
         if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
             switch (LocalFiles.read(file, limits.maxFileBytes())) {
                 case LocalFiles.Content.Text(String text) -> {
-                    nodes.add(node(key, Optional.of(Bytes.of(text))));
+                    nodes.add(new KeyEntry(key, Optional.of(Bytes.of(text)), Optional.empty(), Optional.empty(), 0, 0));
                     bytes += text.getBytes(StandardCharsets.UTF_8).length;
                 }
                 case LocalFiles.Content.TooLarge _, LocalFiles.Content.NotText _, LocalFiles.Content.Unreadable _ ->
@@ -97,7 +99,7 @@ public final class FileImportPlanner {
             omitted.add(key.bytes().text().substring(1));
             return;
         }
-        nodes.add(KeyNode.directory(key));
+        nodes.add(new DirectoryNode(key));
         try (Stream<Path> inside = Files.list(file)) {
             for (Path child : inside.limit(limits.maxFiles() + 1L).sorted().toList()) {
                 add(child, key.child(child.getFileName().toString()), depth + 1, nodes);
@@ -105,9 +107,5 @@ public final class FileImportPlanner {
         } catch (IOException _) {
             omitted.add(key.bytes().text().substring(1));
         }
-    }
-
-    private static KeyNode node(Key key, Optional<Bytes> value) {
-        return new KeyNode(key, value, value.isEmpty(), Optional.empty(), Optional.empty(), 0, 0);
     }
 }

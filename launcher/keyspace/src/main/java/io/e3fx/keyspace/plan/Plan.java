@@ -4,6 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LostBytes;
@@ -38,8 +39,8 @@ import java.util.stream.Stream;
 public record Plan(
         Transfer.Kind kind,
         List<PlanSource> sources,
-        List<PlanItem> puts,
-        List<PlanItem> directories,
+        List<PlanItem<KeyEntry>> puts,
+        List<PlanItem<KeyNode>> directories,
         List<Write> deletes,
         Optional<DeleteCount> deleteCount,
         OnExisting onExisting,
@@ -65,9 +66,9 @@ public record Plan(
     }
 
     /** Creates deleted keys again, unless they exist. */
-    public static Plan restoring(List<KeyNode> keys, Instant now) {
-        List<PlanItem> puts = keys.stream()
-                .map(key -> new PlanItem(key, key.key(), TargetState.FREE))
+    public static Plan restoring(List<KeyEntry> keys, Instant now) {
+        List<PlanItem<KeyEntry>> puts = keys.stream()
+                .map(key -> new PlanItem<>(key, key.key(), TargetState.FREE))
                 .toList();
         return of(Transfer.Kind.RESTORE, puts, List.of(), now);
     }
@@ -76,7 +77,7 @@ public record Plan(
         return of(Transfer.Kind.COPY, List.of(), deletes, Instant.EPOCH);
     }
 
-    private static Plan of(Transfer.Kind kind, List<PlanItem> puts, List<Write> deletes, Instant readAt) {
+    private static Plan of(Transfer.Kind kind, List<PlanItem<KeyEntry>> puts, List<Write> deletes, Instant readAt) {
         return new Plan(
                 kind,
                 List.of(),
@@ -115,8 +116,8 @@ public record Plan(
     }
 
     /** Creates or overwrites only the given targets, and then deletes the given keys. */
-    Plan only(Set<Key> targets, List<KeyNode> deleted) {
-        List<PlanItem> selected = writable(puts, targets);
+    Plan only(Set<Key> targets, List<KeyEntry> deleted) {
+        List<PlanItem<KeyEntry>> selected = writable(puts, targets);
         Set<Key> above = selected.stream()
                 .flatMap(item -> item.target().ancestors().stream())
                 .collect(Collectors.toSet());
@@ -133,14 +134,14 @@ public record Plan(
                 unreadable);
     }
 
-    private static List<PlanItem> writable(List<PlanItem> items, Set<Key> targets) {
+    private static <T extends PlanItem<?>> List<T> writable(List<T> items, Set<Key> targets) {
         return items.stream()
                 .filter(item -> item.place() != TargetState.BLOCKED && targets.contains(item.target()))
                 .toList();
     }
 
     /** The keys of the destination that are neither a target nor in the way of a directory. */
-    List<KeyNode> unlisted(Subtree destination) {
+    List<KeyEntry> unlisted(Subtree destination) {
         Set<Bytes> listed = Stream.concat(
                         puts.stream(), directories.stream().filter(item -> item.place() == TargetState.BLOCKED))
                 .map(item -> item.target().bytes())
@@ -187,7 +188,7 @@ public record Plan(
     }
 
     /** The lease of each key that has one and would be written. */
-    static Stream<Long> writtenLeases(List<PlanItem> puts) {
+    static Stream<Long> writtenLeases(List<PlanItem<KeyEntry>> puts) {
         return puts.stream()
                 .filter(item -> item.place() == TargetState.FREE || item.place() == TargetState.TAKEN)
                 .map(item -> item.source().lease())
@@ -201,7 +202,7 @@ public record Plan(
                 .isPresent());
     }
 
-    static boolean sharesLease(KeyNode source, KeyNode target, Transfer.Kind kind) {
+    static boolean sharesLease(KeyEntry source, KeyEntry target, Transfer.Kind kind) {
         return kind != Transfer.Kind.IMPORT && source.lease() != 0 && source.lease() == target.lease();
     }
 
@@ -216,7 +217,7 @@ public record Plan(
                 .count();
     }
 
-    private int countPuts(Predicate<PlanItem> filter) {
+    private int countPuts(Predicate<PlanItem<KeyEntry>> filter) {
         return (int) puts.stream().filter(filter).count();
     }
 
@@ -231,7 +232,7 @@ public record Plan(
         return puts.stream()
                 .map(PlanItem::source)
                 .filter(node -> node.value().filter(LostBytes::areIn).isPresent())
-                .map(KeyNode::key)
+                .map(KeyEntry::key)
                 .toList();
     }
 

@@ -4,8 +4,10 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
@@ -70,9 +72,9 @@ public final class PlanRun implements Job {
 
     private void put(MutationTask task) {
         Instant now = clock.instant();
-        List<PlanItem> sent = new ArrayList<>();
-        List<PlanItem> skipped = new ArrayList<>();
-        for (PlanItem item : plan.puts()) {
+        List<PlanItem<KeyEntry>> sent = new ArrayList<>();
+        List<PlanItem<KeyEntry>> skipped = new ArrayList<>();
+        for (PlanItem<KeyEntry> item : plan.puts()) {
             if (item.place() != TargetState.SAME) {
                 Optional<TaskFailure> blocker = blocker(item, now);
                 blocker.ifPresent(task::skip);
@@ -84,7 +86,7 @@ public final class PlanRun implements Job {
         Set<Bytes> vacated = isMove && task.hasTransactions()
                 ? plan.puts().stream().map(item -> item.source().key().bytes()).collect(Collectors.toSet())
                 : Set.of();
-        sent.sort(Comparator.<PlanItem>comparingInt(
+        sent.sort(Comparator.<PlanItem<KeyEntry>>comparingInt(
                         item -> vacated.contains(item.target().bytes())
                                 ? item.target().bytes().size()
                                 : 0)
@@ -93,8 +95,8 @@ public final class PlanRun implements Job {
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
         List<Step> steps = new ArrayList<>(destination.directorySteps(plan.directories(), puts, task::skip));
-        for (PlanItem item : sent) {
-            KeyNode source = item.source();
+        for (PlanItem<KeyEntry> item : sent) {
+            KeyEntry source = item.source();
             Guard guard = vacated.contains(item.target().bytes())
                     ? Guard.ABSENT
                     : item.existing().map(PlanRun::unchanged).orElse(Guard.ABSENT);
@@ -111,13 +113,13 @@ public final class PlanRun implements Job {
                 failed -> report(steps.get(failed.groupIndex()).item().source(), failed, task));
     }
 
-    private static Guard unchanged(KeyNode node) {
+    private static Guard unchanged(KeyEntry node) {
         return Guard.modRevision(node.modRevision());
     }
 
     /** Returns the reason to skip a key, if any. */
-    private Optional<TaskFailure> blocker(PlanItem item, Instant now) {
-        KeyNode source = item.source();
+    private Optional<TaskFailure> blocker(PlanItem<KeyEntry> item, Instant now) {
+        KeyEntry source = item.source();
         if (item.blocker().isPresent()) {
             return Optional.of(item.blocker().get());
         }
@@ -201,12 +203,12 @@ public final class PlanRun implements Job {
 
     /** Returns deletes for the unchanged keys of a prefix, if it fits in a plan. Reports changed keys as failures. */
     private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
-        List<KeyNode> current = currentKeys(prefix.key(), task);
+        List<KeyEntry> current = currentKeys(prefix.key(), task);
         if (!current.isEmpty()) {
             task.drop();
         }
         List<Write> deletes = new ArrayList<>();
-        for (KeyNode key : current) {
+        for (KeyEntry key : current) {
             if (key.modRevision() <= prefix.maxRevision().orElseThrow()) {
                 deletes.add(new Write.Delete(key.key(), unchanged(key)));
             } else {
@@ -217,16 +219,16 @@ public final class PlanRun implements Job {
     }
 
     /** Reads the keys of a modified prefix, or reports why there are none. */
-    private List<KeyNode> currentKeys(Key path, MutationTask task) {
+    private List<KeyEntry> currentKeys(Key path, MutationTask task) {
         try {
-            List<KeyNode> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
+            List<KeyEntry> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
                     .keys();
             if (current.isEmpty()) {
-                task.fail(changed(KeyNode.directory(path)));
+                task.fail(changed(new DirectoryNode(path)));
             }
             return current;
         } catch (TooLargeException _) {
-            task.fail(changed(KeyNode.directory(path)));
+            task.fail(changed(new DirectoryNode(path)));
         } catch (EtcdException failure) {
             task.fail(
                     failure.is(EtcdException.Reason.NOT_FOUND)

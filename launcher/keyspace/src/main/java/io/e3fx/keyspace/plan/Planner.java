@@ -5,7 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyAccess;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Subtree;
@@ -113,7 +113,7 @@ public final class Planner {
         }
         Destination.Targets targets = destination(keys).read(routed);
         Set<Bytes> written = new HashSet<>();
-        List<PlanItem> puts = targets.puts().stream()
+        List<PlanItem<KeyEntry>> puts = targets.puts().stream()
                 .map(item -> {
                     if (item.place() != TargetState.BLOCKED
                             && !written.add(item.target().bytes())) {
@@ -122,7 +122,7 @@ public final class Planner {
                     return item.existing()
                                     .filter(current -> isCopied(item.source(), current, transfer.kind()))
                                     .isPresent()
-                            ? new PlanItem(item.source(), item.target(), TargetState.SAME)
+                            ? new PlanItem<>(item.source(), item.target(), TargetState.SAME)
                             : item;
                 })
                 .toList();
@@ -145,13 +145,13 @@ public final class Planner {
                 unreadable);
     }
 
-    private static boolean isCopied(KeyNode source, KeyNode target, Transfer.Kind kind) {
+    private static boolean isCopied(KeyEntry source, KeyEntry target, Transfer.Kind kind) {
         return kind != Transfer.Kind.MOVE
                 && source.value().equals(target.value())
                 && ((!source.expires() && !target.expires()) || Plan.sharesLease(source, target, kind));
     }
 
-    private Set<Long> liveLeases(List<PlanItem> puts) throws EtcdException, InterruptedException {
+    private Set<Long> liveLeases(List<PlanItem<KeyEntry>> puts) throws EtcdException, InterruptedException {
         Optional<Revisions> revisions = keys.revisions();
         Set<Long> live = new HashSet<>();
         for (long lease : Plan.writtenLeases(puts).distinct().toList()) {
@@ -209,7 +209,7 @@ public final class Planner {
         }
         try {
             Subtree current = read(keys, transfer.routes().getFirst().target(), bounds, _ -> {});
-            List<KeyNode> extra = plan.unlisted(current);
+            List<KeyEntry> extra = plan.unlisted(current);
             return new Differences(
                     plan.withUnreadableTargets(current.unreadable()),
                     extra.stream().filter(node -> !mayOmit.test(node.key())).toList(),

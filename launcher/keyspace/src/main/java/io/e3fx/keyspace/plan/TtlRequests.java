@@ -72,7 +72,7 @@ public final class TtlRequests {
     public static Expiring firstExpiring(KeyAccess keys, List<Key> paths) throws EtcdException, InterruptedException {
         int count = Math.min(paths.size(), MAX_PROBED_PATHS);
         for (int i = 0; i < count; i++) {
-            Optional<KeyNode> expiring = keys.read(paths.get(i)).node().filter(KeyNode::expires);
+            Optional<KeyNode> expiring = keys.findInTree(paths.get(i)).filter(KeyNode::expires);
             if (expiring.isPresent()) {
                 return new Expiring(expiring, i + 1 < paths.size());
             }

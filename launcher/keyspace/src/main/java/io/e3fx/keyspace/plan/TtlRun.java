@@ -71,8 +71,7 @@ public final class TtlRun implements Job {
         Map<Key, KeyNode> found = new ConcurrentHashMap<>();
         InFlight.each(clock, paths, limits.requestsInFlight(), task::isOver, path -> {
             try {
-                keys.read(path)
-                        .node()
+                keys.findInTree(path)
                         .ifPresentOrElse(
                                 node -> blocker(node).ifPresentOrElse(task::skip, () -> found.put(path, node)),
                                 () -> task.skip(new TaskFailure.Changed(path, Optional.empty(), Optional.empty())));

@@ -7,6 +7,7 @@ import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
@@ -96,6 +97,11 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
+    public Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException {
+        return keys.get(key);
+    }
+
+    @Override
     public Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException {
         return keys.list(directory, listing);
     }
@@ -111,7 +117,7 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
-    public List<KeyNode> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
+    public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return keys.readAll(wanted);
     }
 

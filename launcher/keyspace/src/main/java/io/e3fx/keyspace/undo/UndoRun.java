@@ -220,7 +220,7 @@ public final class UndoRun implements Job {
     /** An interrupt becomes a failure that stops the task, which still has to report. */
     private Optional<KeyNode> read(Key key) throws EtcdException {
         try {
-            return keys.read(key).node();
+            return keys.get(key);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new ClientException(EtcdException.Reason.UNREACHABLE, "interrupted");

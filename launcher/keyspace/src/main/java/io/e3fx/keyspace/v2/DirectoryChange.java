@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import java.util.Optional;
 
@@ -13,11 +14,11 @@ public enum DirectoryChange {
     REPLACED_BY_KEY;
 
     public static DirectoryChange of(Optional<KeyNode> before, Optional<KeyNode> after) {
-        if (before.filter(KeyNode::isDirectory).isPresent()) {
-            return after.map(node -> node.isDirectory() ? UPDATED : REPLACED_BY_KEY)
+        if (before.filter(DirectoryNode.class::isInstance).isPresent()) {
+            return after.map(node -> node instanceof DirectoryNode ? UPDATED : REPLACED_BY_KEY)
                     .orElse(DELETED);
         }
-        if (after.filter(KeyNode::isDirectory).isPresent()) {
+        if (after.filter(DirectoryNode.class::isInstance).isPresent()) {
             return before.isPresent() ? REPLACED_KEY : CREATED;
         }
         return NONE;

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import java.util.ArrayList;
@@ -20,11 +21,11 @@ public final class DirectoryTree {
         for (KeyNode node : listing) {
             for (Key ancestor : node.key().ancestors()) {
                 if (ancestor.isAtOrBelow(top)) {
-                    tree.computeIfAbsent(ancestor, KeyNode::directory);
+                    tree.computeIfAbsent(ancestor, DirectoryNode::new);
                 }
             }
             tree.put(node.key(), node);
         }
-        return tree.isEmpty() && top.isRoot() ? List.of(KeyNode.directory(top)) : List.copyOf(tree.values());
+        return tree.isEmpty() && top.isRoot() ? List.of(new DirectoryNode(top)) : List.copyOf(tree.values());
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.v2;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.Optional;
 /** Identifies one state of an entry. A v2 directory keeps its index when updated, so its expiration is used instead. */
 public record NodeVersion(Bytes key, long modRevision, Optional<Instant> expiration) {
     public static NodeVersion of(KeyNode node) {
-        return node.isDirectory()
+        return node instanceof DirectoryNode
                 ? new NodeVersion(node.key().bytes(), 0, node.expiration())
                 : new NodeVersion(node.key().bytes(), node.modRevision(), Optional.empty());
     }

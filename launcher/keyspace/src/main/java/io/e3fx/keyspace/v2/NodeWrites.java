@@ -3,6 +3,7 @@ package io.e3fx.keyspace.v2;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Mutation;
@@ -20,28 +21,28 @@ public final class NodeWrites {
     private NodeWrites() {}
 
     public static Write create(KeyNode node, Ttl ttl) {
-        return node.isDirectory()
+        return node instanceof DirectoryNode
                 ? new DirectoryWrite.Create(node.key(), ttl)
                 : Write.create(node.key(), node.value().orElse(Bytes.EMPTY), ttl);
     }
 
     /** The update of a directory ignores the value, and cannot be guarded. */
     public static Write update(KeyNode current, Bytes value, Ttl ttl) {
-        return current.isDirectory()
+        return current instanceof DirectoryNode
                 ? new DirectoryWrite.Update(current.key(), ttl)
                 : new Write.Put(current.key(), value, ttl, unchanged(current));
     }
 
     /** A directory is deleted only if it is empty. */
     public static Write delete(KeyNode current) {
-        return current.isDirectory()
+        return current instanceof DirectoryNode
                 ? new DirectoryWrite.Delete(current.key())
                 : new Write.Delete(current.key(), unchanged(current));
     }
 
     /** Holds while the entry is unchanged. v2 has no such guard for a directory, which gets {@link Guard#NONE}. */
     public static Guard unchanged(KeyNode current) {
-        return current.isDirectory() ? Guard.NONE : Guard.modRevision(current.modRevision());
+        return current instanceof DirectoryNode ? Guard.NONE : Guard.modRevision(current.modRevision());
     }
 
     /** Adds the errors of v2 to {@link MutationTask#failure}. */

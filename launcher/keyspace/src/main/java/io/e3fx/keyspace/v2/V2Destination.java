@@ -4,7 +4,9 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Mutation;
@@ -40,11 +42,11 @@ public record V2Destination(KeyAccess keys) implements Destination {
 
     @Override
     public Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException {
-        List<PlanItem> puts = sources.stream()
+        List<PlanItem<KeyEntry>> puts = sources.stream()
                 .flatMap(PlanSource::puts)
-                .filter(item -> !item.source().isDirectoryMarker())
+                .filter(item -> !DirectoryNode.isMarker(item.source()))
                 .toList();
-        List<PlanItem> directories =
+        List<PlanItem<KeyNode>> directories =
                 sources.stream().flatMap(V2Destination::directories).toList();
         Map<Key, KeyNode> existing = existing(
                 sources, targets(Stream.concat(puts.stream(), directories.stream())), targets(directories.stream()));
@@ -55,15 +57,15 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     /** v2 has real directories in place of prefixes and of the keys that mark them. Its root always exists. */
-    private static Stream<PlanItem> directories(PlanSource source) {
+    private static Stream<PlanItem<KeyNode>> directories(PlanSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
-                .map(node -> node.isDirectoryMarker() && !node.key().isOwn() ? KeyNode.directory(node.key()) : node)
-                .filter(KeyNode::isDirectory)
+                .map(node -> DirectoryNode.isMarker(node) && !node.key().isOwn() ? new DirectoryNode(node.key()) : node)
+                .filter(DirectoryNode.class::isInstance)
                 .map(source::item)
                 .filter(item -> !item.target().isRoot());
     }
 
-    private static Set<Key> targets(Stream<PlanItem> items) {
+    private static Set<Key> targets(Stream<? extends PlanItem<?>> items) {
         return items.map(PlanItem::target).collect(Collectors.toSet());
     }
 
@@ -80,7 +82,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
             list(unread.pop(), inside).ifPresent(found -> existing.put(found.key(), found));
             for (KeyNode child : inside.children) {
                 existing.put(child.key(), child);
-                if (child.isDirectory() && directories.contains(child.key())) {
+                if (child instanceof DirectoryNode && directories.contains(child.key())) {
                     unread.push(child.key());
                 }
             }
@@ -102,7 +104,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         }
     }
 
-    private static PlanItem placed(PlanItem item, Map<Key, KeyNode> existing) {
+    private static <S extends KeyNode> PlanItem<S> placed(PlanItem<S> item, Map<Key, KeyNode> existing) {
         Key target = item.target();
         if (!V2Names.isValid(target)) {
             return item.blocked(Blocked.Reason.NAME);
@@ -115,7 +117,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         }
         for (Key ancestor : target.ancestors()) {
             KeyNode above = existing.get(ancestor);
-            if (above != null && !above.isDirectory()) {
+            if (above != null && above instanceof KeyEntry) {
                 return item.blocked(Blocked.Reason.KEY, ancestor);
             }
         }
@@ -123,10 +125,14 @@ public record V2Destination(KeyAccess keys) implements Destination {
         if (current == null) {
             return item;
         }
-        if (current.isDirectory() != item.source().isDirectory()) {
-            return item.blocked(current.isDirectory() ? Blocked.Reason.DIRECTORY : Blocked.Reason.KEY);
-        }
-        return current.isDirectory() ? new PlanItem(item.source(), target, TargetState.MERGED) : item.takenBy(current);
+        boolean isKey = item.source() instanceof KeyEntry;
+        return switch (current) {
+            case KeyEntry entry -> isKey ? item.takenBy(entry) : item.blocked(Blocked.Reason.KEY);
+            case DirectoryNode _ ->
+                isKey
+                        ? item.blocked(Blocked.Reason.DIRECTORY)
+                        : new PlanItem<>(item.source(), target, TargetState.MERGED);
+        };
     }
 
     @Override
@@ -135,15 +141,16 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     @Override
-    public List<Step> directorySteps(List<PlanItem> directories, Puts puts, Consumer<TaskFailure> skip) {
-        Predicate<PlanItem> isPossible = item -> item.place() == TargetState.MERGED
+    public List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip) {
+        Predicate<PlanItem<?>> isPossible = item -> item.place() == TargetState.MERGED
                 || (item.place() == TargetState.FREE
                         && puts.ttl().apply(item.source()).isPresent());
-        List<PlanItem> possible = directories.stream().filter(isPossible).toList();
-        List<PlanItem> skipped =
+        List<PlanItem<KeyNode>> possible =
+                directories.stream().filter(isPossible).toList();
+        List<PlanItem<KeyNode>> skipped =
                 directories.stream().filter(isPossible.negate()).toList();
         Set<Key> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
-        Predicate<PlanItem> isWhole = item -> !kept.contains(item.source().key());
+        Predicate<PlanItem<?>> isWhole = item -> !kept.contains(item.source().key());
         // A directory is not reported in addition to its contents.
         skipped.stream()
                 .filter(isWhole)
@@ -156,7 +163,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         Set<Key> needed =
                 ancestors(Stream.concat(puts.sent().stream(), possible.stream()).filter(isWhole));
         List<Step> steps = new ArrayList<>();
-        for (PlanItem item : possible) {
+        for (PlanItem<KeyNode> item : possible) {
             List<Write> writes = new ArrayList<>();
             if (item.place() == TargetState.FREE
                     && (isWhole.test(item) || needed.contains(item.source().key()))) {
@@ -173,7 +180,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return steps;
     }
 
-    private static Set<Key> ancestors(Stream<PlanItem> items) {
+    private static Set<Key> ancestors(Stream<? extends PlanItem<?>> items) {
         return items.flatMap(item -> item.source().key().ancestors().stream()).collect(Collectors.toSet());
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +60,7 @@ class ExportAdapterTest {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 Key key = name.equals("/a") ? Key.of(name).own() : Key.of(name);
-                source.entry(
-                        new KeyNode(key, Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), 1, 1));
+                source.entry(new KeyEntry(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
             }
             assertThat(names(Exports.contents(ExportAdapter.fit(source, FileFormat.FLAT_JSON, '/'))))
                     .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,8 +39,8 @@ class ExportTest {
     @Test
     void warnsOfLeaseWithUnknownTtl() {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
-            source.entry(new KeyNode(
-                    Key.of("/a"), Optional.of(Bytes.of("v")), false, Optional.empty(), Optional.empty(), 1, 1, 7, 1));
+            source.entry(new KeyEntry(
+                    Key.of("/a"), Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1, 7, 1));
             assertThat(source.losses().names()).containsEntry(Loss.TTL, List.of("/a"));
         }
     }

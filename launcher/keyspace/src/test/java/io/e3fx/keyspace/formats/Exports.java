@@ -2,7 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.KeyEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class Exports {
         try (ExportSource source = new ExportSource(List.of(directory), separator, true, _ -> {})) {
             for (FileEntry entry : entries) {
                 Key key = Key.of(directory.prefix().concat(entry.name()), separator);
-                source.entry(new KeyNode(key, Optional.of(entry.value()), false, Optional.empty(), entry.ttl(), 1, 1));
+                source.entry(new KeyEntry(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
             }
             return ExportAdapter.fit(source, format, separator);
         }

@@ -3,7 +3,9 @@ package io.e3fx.client.v3.rpc;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.messages.KeyValue;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import java.util.Optional;
 /** Converts v3 key-values and events to the model that both APIs share. Stateless. */
 public final class Pairs {
 
-    private static final ByteString DIRECTORY_MARK = bytes(KeyNode.DIRECTORY_MARKER);
+    private static final ByteString DIRECTORY_MARK = bytes(DirectoryNode.MARKER);
 
     private Pairs() {}
 
@@ -31,21 +33,20 @@ public final class Pairs {
     /** Converts a key with its value. A directory marker becomes a directory. */
     public static KeyNode key(Key path, KeyValue pair) {
         if (isDirectory(pair)) {
-            return directory(path, pair.getModRevision());
+            return new DirectoryNode(path, pair.getModRevision());
         }
         return withValue(path, pair);
     }
 
     /** Converts a key whose value was not requested. */
-    public static KeyNode withoutValue(Key path, KeyValue pair) {
+    public static KeyEntry withoutValue(Key path, KeyValue pair) {
         return node(path, pair, Optional.empty());
     }
 
-    private static KeyNode node(Key path, KeyValue pair, Optional<Bytes> value) {
-        return new KeyNode(
+    private static KeyEntry node(Key path, KeyValue pair, Optional<Bytes> value) {
+        return new KeyEntry(
                 path,
                 value,
-                false,
                 Optional.empty(),
                 Optional.empty(),
                 pair.getModRevision(),
@@ -80,12 +81,7 @@ public final class Pairs {
     }
 
     /** A key with its value, even if that is a directory marker. */
-    public static KeyNode withValue(Key path, KeyValue pair) {
+    public static KeyEntry withValue(Key path, KeyValue pair) {
         return node(path, pair, Optional.of(bytes(pair.getValue())));
-    }
-
-    /** Creates the node of a directory, which exists only while there are keys below it. */
-    public static KeyNode directory(Key path, long revision) {
-        return new KeyNode(path, Optional.empty(), true, Optional.empty(), Optional.empty(), revision, 0);
     }
 }

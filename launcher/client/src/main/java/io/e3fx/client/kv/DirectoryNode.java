@@ -1,0 +1,45 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** A directory that v2 stores, or a v3 prefix in the key tree. A prefix and the root have create revision 0. Immutable. */
+public record DirectoryNode(
+        Key key, Optional<Instant> expiration, Optional<Duration> ttl, long modRevision, long createRevision)
+        implements KeyNode {
+
+    /** The value of the keys by which e3w, a web tool, stores directories. */
+    public static final Bytes MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
+
+    public DirectoryNode(Key key) {
+        this(key, 0);
+    }
+
+    /** A prefix that appeared or disappeared at this revision. */
+    public DirectoryNode(Key key, long revision) {
+        this(key, Optional.empty(), Optional.empty(), revision, 0);
+    }
+
+    /** Whether this is a marker key, which the tree displays as a directory. */
+    public static boolean isMarker(KeyNode node) {
+        return node.value().filter(MARKER::equals).isPresent();
+    }
+
+    @Override
+    public Optional<Bytes> value() {
+        return Optional.empty();
+    }
+
+    @Override
+    public long lease() {
+        return 0;
+    }
+
+    @Override
+    public DirectoryNode at(Key other) {
+        return new DirectoryNode(other, expiration, ttl, modRevision, createRevision);
+    }
+}

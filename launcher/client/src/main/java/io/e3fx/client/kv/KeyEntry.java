@@ -1,0 +1,40 @@
+package io.e3fx.client.kv;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An entry of the flat keyspace. Immutable. The v2 API replaces invalid UTF-8 with U+FFFD.
+ *
+ * @param version the number of writes to the v3 key since its creation; 0 if unknown
+ */
+public record KeyEntry(
+        Key key,
+        Optional<Bytes> value,
+        Optional<Instant> expiration,
+        Optional<Duration> ttl,
+        long modRevision,
+        long createRevision,
+        long lease,
+        long version)
+        implements KeyNode {
+
+    /** An entry without a lease. */
+    public KeyEntry(
+            Key key,
+            Optional<Bytes> value,
+            Optional<Instant> expiration,
+            Optional<Duration> ttl,
+            long modRevision,
+            long createRevision) {
+        this(key, value, expiration, ttl, modRevision, createRevision, 0, 0);
+    }
+
+    @Override
+    public KeyEntry at(Key other) {
+        return new KeyEntry(other, value, expiration, ttl, modRevision, createRevision, lease, version);
+    }
+}

@@ -1,147 +1,89 @@
 package io.e3fx.app.console;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.copyas.CurlParser;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.session.requests.RawRequests;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
-import javafx.scene.control.ButtonType;
-import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
-import javafx.scene.layout.VBox;
-import javafx.stage.Window;
-import javafx.util.Subscription;
 
 /**
  * Previews a request to the tab's cluster, sends it after confirmation, and shows the response. The request is a pasted
  * curl command or a replay of an earlier one.
  */
-public final class RequestRunDialog {
+final class RequestRunDialog extends RequestDialog {
 
     /** A response can be 1 MiB; a text area handles this many characters without stalling. */
     private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
-    private final Dialog<ButtonType> dialog;
+    private final Page page;
     private final RawRequests sender;
-    private final Background background;
     private final Texts texts;
-    private final Function<? super EtcdException, String> failureMessages;
+    private final Latest running;
     private final TextArea line = new FormArea();
-    private final Label request = Nodes.paragraph("", "command-text");
-    private final Label notes = Nodes.paragraph("", "remark");
-    private final Label status = Nodes.label("", "field-name");
     private final TextArea responseBody = new FormArea();
-    private final Button send;
-    private final Node close;
+    private final Label request;
+    private final Label notes;
+    private final Label status;
     private Optional<RawRequest> ready = Optional.empty();
-    private Subscription running = Subscription.EMPTY;
 
-    /**
-     * Creates the dialog.
-     *
-     * @param confirm runs its second argument once the request may be sent
-     */
-    public RequestRunDialog(
-            Window owner,
-            RawRequests sender,
-            BiConsumer<RawRequest, Runnable> confirm,
-            Background background,
-            Texts texts,
-            Function<? super EtcdException, String> failureMessages) {
+    RequestRunDialog(Page page, RawRequests sender, Optional<RawRequest> replayed) {
+        super(
+                page.host().window(),
+                Icon.TERMINAL,
+                page.text(replayed.isPresent() ? "run.replay.title" : "run.curl.title"),
+                page.text("run.send"),
+                page.text("run.close"));
+        this.page = page;
         this.sender = sender;
-        this.background = background;
-        this.texts = texts;
-        this.failureMessages = failureMessages;
-        ButtonType sendType = new ButtonType(texts.get("run.send"), ButtonBar.ButtonData.OK_DONE);
-        ButtonType closeType = new ButtonType(texts.get("run.close"), ButtonBar.ButtonData.CANCEL_CLOSE);
-        dialog = Dialogs.create(owner);
-
-        dialog.getDialogPane().getStyleClass().addAll("request-dialog", "run-dialog");
-        dialog.getDialogPane().getButtonTypes().setAll(sendType, closeType);
-        send = (Button) dialog.getDialogPane().lookupButton(sendType);
-        close = dialog.getDialogPane().lookupButton(closeType);
-        send.setId("run-send");
-        send.getStyleClass().add(Styles.ACCENT);
-        send.addEventFilter(ActionEvent.ACTION, press -> {
-            press.consume();
-            ready.ifPresent(next -> confirm.accept(next, () -> send(next)));
-        });
-        dialog.setOnHidden(_ -> running.unsubscribe());
-    }
-
-    /** Opens the dialog to enter a curl command. */
-    public void showCurl() {
-        line.setId("run-line");
-        line.setWrapText(true);
-        line.setPrefRowCount(4);
-        line.setPromptText(texts.get("run.curl.prompt"));
-        line.setAccessibleText(texts.get("run.curl.label"));
-        Label name = Nodes.label(texts.get("run.curl.label"), "field-name");
-        name.setLabelFor(line);
-        VBox field = new VBox(name, line);
-        field.getStyleClass().add("field");
-        show("run.curl.title", field);
-        line.textProperty().subscribe(this::read);
-        line.requestFocus();
-    }
-
-    /** Opens the dialog to replay a request. */
-    public void showReplay(RawRequest again) {
-        show("run.replay.title");
-        prepare(again);
-        notes.setText(texts.get(again.isRead() ? "run.replay.read" : "run.replay.write"));
-        send.setDefaultButton(again.isRead());
-        (again.isRead() ? send : close).requestFocus();
-    }
-
-    private void show(String title, Node... first) {
-        dialog.setTitle(texts.get(title));
-        request.setId("run-request");
-        request.setMaxHeight(140);
-        request.setMaxWidth(Double.MAX_VALUE);
-        notes.setId("run-notes");
-        status.setId("run-status");
-        status.setWrapText(true);
-        responseBody.setId("run-answer");
-        responseBody.setEditable(false);
+        texts = page.context().texts();
+        running = new Latest(page.context().background());
+        Controls ui = page.controls("run");
+        request = ui.label("request", "command-text");
+        request.setMaxSize(Double.MAX_VALUE, 140);
+        notes = ui.label("notes", "remark");
+        status = ui.label("status", "field-name");
+        ui.named("answer", responseBody, "code").setEditable(false);
         responseBody.setWrapText(true);
-        responseBody.setPrefRowCount(10);
-        responseBody.setAccessibleText(texts.get("run.answer"));
-        responseBody.getStyleClass().add("code");
-        VBox all = new VBox(
-                Dialogs.head(Icon.TERMINAL, texts.get(title)),
-                new VBox(first),
-                Nodes.label(texts.get("run.request"), "field-name"),
-                request,
-                notes,
-                status,
-                responseBody);
-        all.getStyleClass().addAll("dialog-content", "connect-content");
-        dialog.getDialogPane().setContent(Dialogs.scrolling(all));
-        send.setDisable(true);
         Nodes.show(responseBody, false);
-        Nodes.show(status, false);
-        dialog.show();
+        if (replayed.isPresent()) {
+            prepare(replayed.get());
+            notes.setText(ui.text(replayed.get().isRead() ? "replay.read" : "replay.write"));
+            setDestructive(!replayed.get().isRead());
+        } else {
+            line.setWrapText(true);
+            line.setPrefRowCount(4);
+            line.setPromptText(ui.text("curl.prompt"));
+            line.textProperty().subscribe(this::read);
+            content().getChildren().add(field(ui.text("curl.label"), ui.id("line", line)));
+        }
+        content()
+                .getChildren()
+                .addAll(Nodes.label(ui.text("request"), "field-name"), request, notes, status, responseBody);
+        content().getStyleClass().add("connect-content");
+        widen();
+        onClosed(running::cancel);
+    }
+
+    @Override
+    protected Node firstFocus() {
+        return ready.isPresent() ? action() : line;
     }
 
     private void read(String text) {
         ready = Optional.empty();
-        send.setDisable(true);
+        action().setDisable(true);
         request.setText("");
         switch (CurlParser.parse(text)) {
             case CurlParser.Result.Invalid(var reason, var what) ->
@@ -153,7 +95,7 @@ public final class RequestRunDialog {
                 notes.setText(texts.join(Stream.concat(Stream.of(use), ignored)));
             }
         }
-        Dialogs.fit(dialog);
+        fit();
     }
 
     private void prepare(RawRequest next) {
@@ -161,18 +103,28 @@ public final class RequestRunDialog {
         String body = next.bodyText().map(text -> "\n" + text).orElse("");
         String all = next.method() + " " + next.target() + body;
         request.setText(all.length() > 600 ? all.substring(0, 600) + "\u2026" : all);
-        send.setDisable(false);
+        action().setDisable(false);
+    }
+
+    /** The effect of a raw request is unknown, so anything but a read is treated as a bulk change. */
+    @Override
+    protected void send() {
+        RawRequest next = ready.orElseThrow();
+        if (next.isRead()) {
+            send(next);
+        } else {
+            page.safeguard().confirmIfProduction(next.method() + " " + next.path(), () -> send(next));
+        }
     }
 
     private void send(RawRequest next) {
-        send.setDisable(true);
+        action().setDisable(true);
         status.setText(texts.get("run.inProgress"));
-        Nodes.show(status, true);
-        running = background.request(() -> sender.run(next), this::showResponse, this::showFailure);
+        running.request(() -> sender.run(next), this::showResponse, this::showFailure);
     }
 
     private void showResponse(RawRequests.Response response) {
-        send.setDisable(false);
+        action().setDisable(false);
         status.setText(texts.get(
                 "run.answered",
                 response.reply().status(),
@@ -184,13 +136,13 @@ public final class RequestRunDialog {
                         ? body.substring(0, MAX_SHOWN_CHARS) + "\n" + texts.get("run.cut")
                         : body);
         Nodes.show(responseBody, true);
-        Dialogs.fit(dialog);
+        fit();
     }
 
     private void showFailure(EtcdException failure) {
-        send.setDisable(false);
-        status.setText(failureMessages.apply(failure));
+        action().setDisable(false);
+        status.setText(page.describe(failure));
         Nodes.show(responseBody, false);
-        Dialogs.fit(dialog);
+        fit();
     }
 }

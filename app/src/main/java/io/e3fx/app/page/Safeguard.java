@@ -9,9 +9,11 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.lease.Lease;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.TtlRequests;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.control.Button;
@@ -166,12 +168,21 @@ public final class Safeguard {
                         () -> TtlRequests.firstExpiring(cluster.access(), paths),
                         leased -> {
                             if (leased.isPossible()) {
-                                new DetachDialog(host.window(), leased, context.texts(), change).show();
+                                confirmDetach(leased, change);
                             } else {
                                 change.run();
                             }
                         },
                         this::warn);
+    }
+
+    private void confirmDetach(TtlRequests.Expiring leased, Runnable change) {
+        Optional<String> named = leased.first().map(key -> text("detach.key", key.key(), Lease.name(key.lease())));
+        new Form(host.window(), Icon.WARNING, context.texts(), "detach")
+                .destructive()
+                .paragraph(named.orElse(text("detach.any")))
+                .paragraph(named.isPresent() && leased.hasUnread() ? text("detach.others") : "")
+                .confirm(change);
     }
 
     private void warn(EtcdException failure) {

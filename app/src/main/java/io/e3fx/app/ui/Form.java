@@ -4,6 +4,7 @@ import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -26,12 +27,7 @@ public final class Form extends RequestDialog {
     private Work work = _ -> {};
 
     public Form(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
-        super(
-                owner,
-                icon,
-                texts.get(name + ".title", arguments),
-                texts.get(name + ".action", arguments),
-                texts.get("cancel"));
+        super(owner, icon, texts, name, arguments);
         if (texts.has(name + ".sentence")) {
             paragraph(texts.get(name + ".sentence", arguments));
         }
@@ -69,6 +65,17 @@ public final class Form extends RequestDialog {
     public Form check(Supplier<Optional<String>> problem) {
         checks.add(problem);
         return this;
+    }
+
+    /** Adds a validation of one input, which gets the focus if it is invalid. */
+    public Form require(Node input, BooleanSupplier isValid, String problem) {
+        return check(() -> {
+            if (isValid.getAsBoolean()) {
+                return Optional.empty();
+            }
+            input.requestFocus();
+            return Optional.of(problem);
+        });
     }
 
     /** Shows the dialog. If the user confirms, closes the dialog and then runs the action. */

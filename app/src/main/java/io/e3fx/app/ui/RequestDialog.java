@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.icons.Icon;
+import java.util.List;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -21,12 +22,24 @@ import javafx.stage.Window;
  */
 public abstract class RequestDialog {
 
+    private static final int MAX_LISTED_PATHS = 6;
+
     private final Dialog<ButtonType> dialog;
     private final Label problem = Nodes.paragraph("", "field-problem");
     private final VBox content = new VBox();
     private final Button action;
     private final Node cancel;
     private boolean isDestructive;
+
+    /** A dialog with the texts {@code NAME.title} and {@code NAME.action}, and a Cancel button. */
+    protected RequestDialog(Window owner, Icon icon, Texts texts, String name, Object... arguments) {
+        this(
+                owner,
+                icon,
+                texts.get(name + ".title", arguments),
+                texts.get(name + ".action", arguments),
+                texts.get("cancel"));
+    }
 
     /** A dialog whose action is the default button. */
     protected RequestDialog(Window owner, Icon icon, String title, String action, String cancel) {
@@ -140,6 +153,18 @@ public abstract class RequestDialog {
     /** A paragraph that wraps. */
     public static Label message(String text) {
         return Nodes.paragraph(text, "dialog-sentence");
+    }
+
+    /** The first few of the affected paths. */
+    public static VBox paths(List<?> paths, Texts texts) {
+        VBox lines = Nodes.column("field");
+        paths.stream()
+                .limit(MAX_LISTED_PATHS)
+                .forEach(path -> lines.getChildren().add(Nodes.paragraph(path.toString(), "dialog-path")));
+        if (paths.size() > MAX_LISTED_PATHS) {
+            lines.getChildren().add(Nodes.label(texts.get("transfer.more", paths.size() - MAX_LISTED_PATHS), "remark"));
+        }
+        return lines;
     }
 
     /** An input with its name above it. */

@@ -12,7 +12,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import java.util.List;
-import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
@@ -24,19 +23,13 @@ public final class OverviewTool implements Tool {
     private final Page page;
     private final MembersViewModel members;
     private final HealthViewModel health;
-    private final Consumer<String> selectLog;
+
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /**
-     * Creates the tool.
-     *
-     * @param selectLog selects the named member in the Logs section
-     */
-    public OverviewTool(Page page, MembersViewModel members, HealthViewModel health, Consumer<String> selectLog) {
+    public OverviewTool(Page page, MembersViewModel members, HealthViewModel health) {
         this.page = page;
         this.members = members;
         this.health = health;
-        this.selectLog = selectLog;
     }
 
     @Override
@@ -47,7 +40,7 @@ public final class OverviewTool implements Tool {
         MemberCards cards = new MemberCards(
                 members,
                 url -> page.host().copy(url, page.text("copied.url")),
-                selectLog.andThen(_ -> panes.open("logs")),
+                member -> panes.open("logs", member),
                 maintenance,
                 page.context().texts(),
                 page.context().clock());

@@ -6,7 +6,6 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Offers the menus of local members in the command palette. Confined to the FX thread. */
@@ -14,24 +13,17 @@ public final class MemberPaletteTool implements Tool {
 
     private final Page page;
     private final MembersViewModel members;
-    private final Consumer<String> selectLog;
 
-    /**
-     * Creates the tool.
-     *
-     * @param selectLog selects the named member in the Logs section
-     */
-    public MemberPaletteTool(Page page, MembersViewModel members, Consumer<String> selectLog) {
+    public MemberPaletteTool(Page page, MembersViewModel members) {
         this.page = page;
         this.members = members;
-        this.selectLog = selectLog;
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         MemberCommandRunner runner = new MemberCommandRunner(
                 members,
-                selectLog.andThen(_ -> panes.open("logs")),
+                member -> panes.open("logs", member),
                 page.host()::window,
                 page.context().texts());
         commands.offer(() -> members.cardsProperty().get().stream()

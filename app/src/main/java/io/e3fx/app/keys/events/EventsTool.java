@@ -11,8 +11,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Watch;
@@ -20,9 +19,12 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 
 /** The Events pane, which lists the key changes made by any client. Confined to the FX thread. */
-public final class EventsTool implements EventsView.Actions, Tool {
+public final class EventsTool implements Tool {
 
     private static final String ID = "events";
 
@@ -40,7 +42,7 @@ public final class EventsTool implements EventsView.Actions, Tool {
     private final EventsView view;
     private final MarkedKeys marked;
     private final WatchedKeysViewModel watched;
-    private final Subscriptions subscriptions = new Subscriptions();
+
     private Runnable openPane = () -> {};
 
     /**
@@ -59,32 +61,53 @@ public final class EventsTool implements EventsView.Actions, Tool {
         // Deferred to the next pulse, so that a burst of changes does not update the tree and the list in one long
         // stall.
         cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
+        Controls ui = page.controls(ID);
         view = new EventsView(
+                page,
                 model,
-                context.texts(),
-                context.failureMessages(),
-                this,
-                new ComparisonView(context.background(), context.texts()));
+                watchButton(ui),
+                ui.toggle("pause", model.pausedProperty()),
+                ui.button("chosen", Icon.KEY, this::followSelected));
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         cluster.onWatchUpdates(watched::accept);
         // A write's response may arrive after its watch event.
-        subscriptions.add(changes.journalProperty().subscribe(_ -> {
-            view.refresh();
+        page.scope().watch(changes.journalProperty(), _ -> {
+            view.table().redraw();
             watched.publish();
-        }));
-        subscriptions.add(watched.unseenProperty().subscribe(this::notifyUser));
-        subscriptions.add(marked.pathsProperty().subscribe(_ -> view.refresh()));
+        });
+        page.scope().watch(watched.unseenProperty(), this::notifyUser);
+        page.scope().add(() -> {
+            watched.close();
+            model.close();
+            page.host().notice(cluster, Optional.empty());
+        });
+    }
+
+    private ToggleButton watchButton(Controls ui) {
+        ToggleButton watch = ui.named("watch", new ToggleButton("", Icon.BELL.view()));
+        watch.setTooltip(new Tooltip(page.text("menu.watch")));
+        ObservableValue<Key> followed =
+                model.stateProperty().map(state -> state.place().key());
+        Runnable show = () -> watch.setSelected(isWatched(followed.getValue()));
+        watch.setOnAction(_ -> {
+            mark(followed.getValue());
+            show.run();
+        });
+        page.scope().onChange(show, followed, marked.pathsProperty());
+        return watch;
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         panes.add(ID, page.text("events.title"), Icon.LIVE, view);
-        openPane = () -> panes.open(ID);
+        openPane = () -> {
+            panes.open(ID);
+            view.table().requestFocus();
+        };
         commands.on(OPEN, () -> {
                     followSelected();
                     openPane.run();
-                    view.focus();
                 })
                 .toggle(
                         WATCH,
@@ -120,16 +143,10 @@ public final class EventsTool implements EventsView.Actions, Tool {
     private void open(Event newest) {
         watched.watchedPath(newest).ifPresent(this::follow);
         openPane.run();
-        view.showNewest();
+        view.table().getSelectionModel().clearAndSelect(0);
     }
 
-    @Override
-    public void open(Key path) {
-        cluster.keys().reveal(path);
-    }
-
-    @Override
-    public void followSelected() {
+    private void followSelected() {
         follow(cluster.keys().selectedProperty().get().orElse(cluster.keys().top()));
     }
 
@@ -137,13 +154,11 @@ public final class EventsTool implements EventsView.Actions, Tool {
         model.follow(cluster.isDirectory(path) ? Watch.subtree(path) : Watch.key(path));
     }
 
-    @Override
-    public boolean isWatched(Key path) {
+    private boolean isWatched(Key path) {
         return marked.pathsProperty().get().contains(path);
     }
 
-    @Override
-    public void mark(Key path) {
+    private void mark(Key path) {
         if (HiddenKeys.isUnwatched(cluster.access(), path)) {
             page.host().warn(page.text("watched.hidden"));
         } else if (marked.toggle(path)) {
@@ -158,23 +173,9 @@ public final class EventsTool implements EventsView.Actions, Tool {
      * different user, for example).
      */
     private boolean isFromThisApp(Event event) {
-        return isOwn(event)
+        return cluster.isOwn(event.node().key(), event.revision())
                 || page.host().clusters().stream()
                         .filter(other -> other.session().hasSameKeys(cluster.session()))
                         .anyMatch(other -> other.isOwn(event.node().key(), event.revision()));
-    }
-
-    @Override
-    public boolean isOwn(Event event) {
-        return cluster.isOwn(event.node().key(), event.revision());
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
-        watched.close();
-        page.host().notice(cluster, Optional.empty());
-        view.close();
-        model.close();
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.keyspace.plan.Differences;
@@ -16,7 +17,6 @@ import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
-import javafx.util.StringConverter;
 
 /** Compares with a directory in any open cluster, including the current one. */
 final class ClusterSide implements ComparisonSide {
@@ -38,7 +38,7 @@ final class ClusterSide implements ComparisonSide {
         this.texts = texts;
         cluster.setId("compare-cluster");
         cluster.getItems().setAll(host.clusters());
-        cluster.setConverter(titles());
+        cluster.setConverter(Controls.converter(this::title));
         cluster.setValue(host.clusters().stream()
                 .filter(other -> !other.equals(here))
                 .findFirst()
@@ -83,21 +83,7 @@ final class ClusterSide implements ComparisonSide {
         return cluster.session().access();
     }
 
-    private StringConverter<ShownCluster> titles() {
-        return new StringConverter<>() {
-            @Override
-            public String toString(ShownCluster one) {
-                if (one == null) {
-                    return "";
-                }
-                String title = host.title(one);
-                return one.equals(here) ? texts.get("compare.with.same", title) : title;
-            }
-
-            @Override
-            public ShownCluster fromString(String text) {
-                throw new UnsupportedOperationException("not editable");
-            }
-        };
+    private String title(ShownCluster one) {
+        return one.equals(here) ? texts.get("compare.with.same", host.title(one)) : host.title(one);
     }
 }

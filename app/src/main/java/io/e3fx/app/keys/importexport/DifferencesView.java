@@ -5,9 +5,10 @@ import io.e3fx.app.keys.importexport.DifferencesViewModel.Row;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.ChangeTexts;
-import io.e3fx.app.ui.Columns;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
@@ -19,16 +20,12 @@ import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.text.Durations;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 
 /** Shows the differences in a table with both values side by side, and a line diff of the selected row. */
@@ -39,8 +36,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private final DifferencesViewModel model;
     private final Texts texts;
     private final Label summary = Nodes.paragraph("", "dialog-sentence");
-    private final CheckBox all = new CheckBox();
-    private final TableView<Row> table = new TableView<>();
+    private final CheckBox all;
+    private final Table<Row> table;
     private final ComparisonView comparison;
     private final LossesView losses;
     private boolean isSelectable = true;
@@ -58,13 +55,18 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         getStyleClass().add("plan");
         summary.setId("differences-summary");
         losses = new LossesView(texts);
-        all.setId("differences-all");
-        all.setText(texts.get("differences.all"));
+        Controls ui = new Controls(texts, "differences");
+        all = ui.checkBox("all", false);
         all.setOnAction(_ -> model.selectAll(all.isSelected()));
-        buildTable();
+        table = ui.<Row>table("table", "accessible")
+                .column("kind", 110, row -> ui.text(row.difference().kind().name()), this::drawKind)
+                .column("key", 460, row -> row.difference().key().toString())
+                .column("here", 145, row -> here(row.difference()))
+                .column("wanted", 145, row -> preview(row.difference().wanted()));
+        Nodes.onKey(table, KeyCode.SPACE, () -> table.selected().ifPresent(DifferencesView::toggle));
         getChildren().addAll(summary, losses, all, table, comparison);
         subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(table.getSelectionModel().selectedItemProperty().subscribe(_ -> showSelected()));
+        subscriptions.onChange(this::showSelected, table.selectedProperty());
     }
 
     @Override
@@ -79,33 +81,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         isSelectable = false;
     }
 
-    private void buildTable() {
-        table.setId("differences-table");
-        table.setAccessibleText(texts.get("differences.accessible"));
-        table.setFixedCellSize(ROW_HEIGHT);
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        TableColumn<Row, String> kind = column(
-                "kind", 110, row -> texts.get("differences." + row.difference().kind()));
-        kind.setCellFactory(_ -> new KindCell());
-        table.getColumns().add(kind);
-        table.getColumns().add(column("key", 460, row -> row.difference().key().toString()));
-        table.getColumns().add(column("here", 145, row -> here(row.difference())));
-        table.getColumns()
-                .add(column("wanted", 145, row -> preview(row.difference().wanted())));
-        table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.SPACE) {
-                selected()
-                        .filter(row -> row.difference().kind().isApplicable())
-                        .ifPresent(row -> row.included().set(!row.included().get()));
-                press.consume();
-            }
-        });
-    }
-
-    private TableColumn<Row, String> column(String name, double width, Function<Row, String> text) {
-        TableColumn<Row, String> column = Columns.text(texts.get("differences.column." + name), width, text);
-        column.setMinWidth(80);
-        return column;
+    private static void toggle(Row row) {
+        row.included()
+                .set(row.difference().kind().isApplicable() && !row.included().get());
     }
 
     private String here(KeyDifference difference) {
@@ -126,10 +104,6 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                     return there.expires() ? value + " (" + ttl + ")" : value;
                 })
                 .orElse("");
-    }
-
-    private Optional<Row> selected() {
-        return Optional.ofNullable(table.getSelectionModel().getSelectedItem());
     }
 
     private void show(State state) {
@@ -178,7 +152,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private void showSelected() {
-        Optional<KeyDifference> difference = selected().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
+        Optional<KeyDifference> difference =
+                table.selected().map(Row::difference).filter(row -> row.kind() == Kind.CHANGED);
         Nodes.show(comparison, difference.isPresent());
         difference.ifPresent(row -> comparison.show(
                 texts.get("differences.compare", row.key().toString()), value(row.here()), value(row.wanted())));
@@ -189,32 +164,16 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     /** Shows the kind of difference, with a check box if it can be applied. */
-    private final class KindCell extends TableCell<Row, String> {
-        private final CheckBox box = new CheckBox();
-        private Optional<Row> shown = Optional.empty();
-
-        @Override
-        protected void updateItem(String text, boolean isEmpty) {
-            super.updateItem(text, isEmpty);
-            shown.ifPresent(row -> box.selectedProperty().unbindBidirectional(row.included()));
-            shown = isEmpty
-                    ? Optional.empty()
-                    : Optional.ofNullable(getTableRow().getItem());
-            setText(null);
-            setGraphic(null);
-            shown.ifPresent(row -> {
-                if (!isSelectable) {
-                    setText(text);
-                } else if (row.difference().kind().isApplicable()) {
-                    box.selectedProperty().bindBidirectional(row.included());
-                    box.setText(text);
-                    box.setFocusTraversable(false);
-                    setGraphic(box);
-                } else {
-                    setText(text);
-                    setGraphic(new IconView(row.difference().kind() == Kind.SAME ? Icon.CHECK : Icon.ERROR));
-                }
-            });
+    private void drawKind(Labeled cell, Row row) {
+        Kind kind = row.difference().kind();
+        if (isSelectable && kind.isApplicable()) {
+            CheckBox box = new CheckBox(cell.getText());
+            box.selectedProperty().bindBidirectional(row.included());
+            box.setFocusTraversable(false);
+            cell.setText(null);
+            cell.setGraphic(box);
+        } else if (isSelectable) {
+            cell.setGraphic(new IconView(kind == Kind.SAME ? Icon.CHECK : Icon.ERROR));
         }
     }
 }

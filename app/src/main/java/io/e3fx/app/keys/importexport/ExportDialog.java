@@ -4,6 +4,7 @@ import io.e3fx.app.keys.importexport.ExportViewModel.State;
 import io.e3fx.app.keys.importexport.ExportViewModel.Written;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
@@ -24,7 +25,6 @@ import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
-import javafx.util.StringConverter;
 
 /** Asks for the format and destination of an export, and shows a preview and any data that would be lost. */
 final class ExportDialog extends RequestDialog {
@@ -34,7 +34,7 @@ final class ExportDialog extends RequestDialog {
     private final Texts texts;
     private final PageHost host;
     private final String name;
-    private final ComboBox<FileFormat> format = new ComboBox<>();
+    private final ComboBox<FileFormat> format;
     private final PathField place;
     private final Label summary = Nodes.label("", "dialog-sentence");
     private final LossesView losses;
@@ -44,20 +44,13 @@ final class ExportDialog extends RequestDialog {
 
     /** Starts reading the given keys and directories, which must not overlap. */
     ExportDialog(PageHost host, ExportViewModel model, List<Key> paths, PageContext context) {
-        super(
-                host.window(),
-                Icon.SAVE,
-                context.texts().get("export.title"),
-                context.texts().get("export.action"),
-                context.texts().get("cancel"));
+        super(host.window(), Icon.SAVE, context.texts(), "export");
         this.host = host;
         this.model = model;
         this.context = context;
         this.texts = context.texts();
         this.name = name(paths);
-        format.setId("export-format");
-        format.getItems().setAll(FileFormat.values());
-        format.setConverter(names());
+        format = new Controls(texts, "export").choice("format", List.of(FileFormat.values()));
         format.valueProperty().bindBidirectional(model.formatProperty());
         place = new PathField("export-place", texts);
         place.addChooser("connect.choose", this::choose);
@@ -194,19 +187,5 @@ final class ExportDialog extends RequestDialog {
         return failure.is(EtcdException.Reason.COMPACTED)
                 ? texts.get("export.compacted")
                 : context.failureMessages().apply(failure);
-    }
-
-    private StringConverter<FileFormat> names() {
-        return new StringConverter<>() {
-            @Override
-            public String toString(FileFormat one) {
-                return one == null ? "" : texts.get("export.format." + one);
-            }
-
-            @Override
-            public FileFormat fromString(String text) {
-                throw new UnsupportedOperationException("not editable");
-            }
-        };
     }
 }

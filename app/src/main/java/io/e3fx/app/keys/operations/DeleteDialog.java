@@ -38,8 +38,6 @@ final class DeleteDialog extends RequestDialog {
         void deleteAll(Plan plan);
     }
 
-    private static final int MAX_LISTED = 6;
-
     private final List<KeyNode> nodes;
     private final KeyAccess access;
     private final PageContext context;
@@ -54,12 +52,7 @@ final class DeleteDialog extends RequestDialog {
      * recursively.
      */
     DeleteDialog(Window owner, List<KeyNode> nodes, KeyAccess access, PageContext context, Actions actions) {
-        super(
-                owner,
-                Icon.DELETE,
-                context.texts().get(name(nodes, "title"), nodes.size()),
-                context.texts().get(name(nodes, "action"), nodes.size()),
-                context.texts().get("cancel"));
+        super(owner, Icon.DELETE, context.texts(), name(nodes), nodes.size());
         this.nodes = List.copyOf(nodes);
         this.access = access;
         this.context = context;
@@ -67,12 +60,9 @@ final class DeleteDialog extends RequestDialog {
         counting = new Latest(context.background());
         plan = PlanRows.deleting(nodes, revision);
         markDestructive();
-        nodes.stream().limit(MAX_LISTED).map(node -> node.key().toString()).forEach(this::addPath);
-        if (nodes.size() > MAX_LISTED) {
-            addPath("\u2026");
-        }
+
         message.setId("delete-sentence");
-        content().getChildren().add(message);
+        content().getChildren().addAll(paths(nodes.stream().map(KeyNode::key).toList(), context.texts()), message);
         onClosed(counting::cancel);
         if (nodes.stream().anyMatch(DirectoryNode.class::isInstance)) {
             count();
@@ -96,22 +86,15 @@ final class DeleteDialog extends RequestDialog {
         context.background().run(() -> access.write(removal), this::showResult);
     }
 
-    private static String name(List<KeyNode> nodes, String part) {
+    private static String name(List<KeyNode> nodes) {
         if (nodes.size() > 1) {
-            return (nodes.stream().anyMatch(DirectoryNode.class::isInstance) ? "delete.several." : "delete.keys.")
-                    + part;
+            return nodes.stream().anyMatch(DirectoryNode.class::isInstance) ? "delete.several" : "delete.keys";
         }
-        return (nodes.getFirst() instanceof DirectoryNode ? "delete.directory." : "delete.key.") + part;
+        return nodes.getFirst() instanceof DirectoryNode ? "delete.directory" : "delete.key";
     }
 
     private boolean isOneKey() {
         return nodes.size() == 1 && nodes.getFirst() instanceof KeyEntry;
-    }
-
-    private void addPath(String path) {
-        Label label = Nodes.label(path, "dialog-path");
-        label.setWrapText(true);
-        content().getChildren().add(label);
     }
 
     private void count() {

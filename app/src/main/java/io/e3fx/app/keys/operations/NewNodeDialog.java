@@ -22,7 +22,6 @@ import io.e3fx.keyspace.plan.LocalFiles;
 import java.io.File;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -85,12 +84,7 @@ public final class NewNodeDialog extends RequestDialog {
      */
     public NewNodeDialog(
             Window owner, Kind kind, Place place, KeyAccess access, PageContext context, Consumer<Key> onCreated) {
-        super(
-                owner,
-                kind.icon,
-                context.texts().get("new." + kind.text + ".title"),
-                context.texts().get("new." + kind.text + ".action"),
-                context.texts().get("cancel"));
+        super(owner, kind.icon, context.texts(), "new." + kind.text);
         this.owner = owner;
         this.kind = kind;
         this.connection = place.connection();
@@ -180,9 +174,7 @@ public final class NewNodeDialog extends RequestDialog {
         VBox field = field(text("new.value"), value);
         Button fromFile = Nodes.button(Icon.SAVE, text("new.fromFile"), this::chooseFile, Styles.SMALL);
         fromFile.setId("new-from-file");
-        HBox footer = new HBox(Nodes.spacer(), fromFile);
-        footer.setAlignment(Pos.CENTER_LEFT);
-        field.getChildren().add(footer);
+        field.getChildren().add(new HBox(Nodes.spacer(), fromFile));
         return field;
     }
 

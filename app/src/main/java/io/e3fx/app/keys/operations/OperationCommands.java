@@ -317,14 +317,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void askTtl(List<Key> paths, boolean canExtend) {
-        new TtlDialog(
-                        host.window(),
-                        paths,
-                        canExtend,
-                        cluster.session().has(Trait.SILENT_REFRESH),
-                        context,
-                        (change, notice) -> changeTtl(paths, change, notice))
-                .show();
+        TtlDialog.show(
+                host.window(),
+                paths,
+                canExtend,
+                cluster.session().has(Trait.SILENT_REFRESH),
+                context.texts(),
+                (change, notice) -> changeTtl(paths, change, notice));
     }
 
     /** Sets, extends or removes the TTL of the given paths. */

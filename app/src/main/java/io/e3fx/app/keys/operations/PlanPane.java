@@ -3,6 +3,7 @@ package io.e3fx.app.keys.operations;
 import static io.e3fx.app.ui.RequestDialog.message;
 
 import io.e3fx.app.keys.undo.ChangeTexts;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.icons.Icon;
@@ -14,7 +15,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Transfer;
 import java.util.List;
 import javafx.collections.FXCollections;
-import javafx.scene.control.ListCell;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.RadioButton;
 import javafx.scene.control.ToggleGroup;
@@ -36,12 +37,11 @@ final class PlanPane extends VBox {
         List<PlanItem<?>> rows = PlanRows.of(plan);
         int directoryCount = rows.size() - plan.keyCount();
         getChildren().add(message(texts.get("plan.summary", plan.keyCount(), directoryCount, plan.valueBytes())));
-        ListView<PlanItem<?>> items = new ListView<>(FXCollections.observableList(rows));
-        items.setId("plan-items");
-        items.setAccessibleText(texts.get("plan.accessible"));
+        ListView<PlanItem<?>> items = new Controls(texts, "plan").list("items", this::draw);
+        items.setItems(FXCollections.observableList(rows));
         items.setFixedCellSize(ROW_HEIGHT);
         items.setPrefHeight(Math.clamp(rows.size() * ROW_HEIGHT + 6, 62, 190));
-        items.setCellFactory(_ -> new ItemCell());
+
         getChildren().add(items);
         int taken = plan.count(TargetState.TAKEN);
         if (taken > 0) {
@@ -96,27 +96,18 @@ final class PlanPane extends VBox {
                 : (OnExisting) choices.getSelectedToggle().getUserData();
     }
 
-    private final class ItemCell extends ListCell<PlanItem<?>> {
-        @Override
-        protected void updateItem(PlanItem<?> item, boolean isEmpty) {
-            super.updateItem(item, isEmpty);
-            if (isEmpty || item == null) {
-                setText(null);
-                setGraphic(null);
-                return;
-            }
-            String note = switch (item.place()) {
-                case FREE -> "";
-                case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
-                case BLOCKED -> "   " + ChangeTexts.blocked(item.blocker().orElseThrow(), texts);
-            };
-            setText(item.target() + note);
-            setGraphic(new IconView(
-                    switch (item.place()) {
-                        case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
-                        case TAKEN -> Icon.WARNING;
-                        case BLOCKED -> Icon.ERROR;
-                    }));
-        }
+    private void draw(Labeled cell, PlanItem<?> item) {
+        String note = switch (item.place()) {
+            case FREE -> "";
+            case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.place());
+            case BLOCKED -> "   " + ChangeTexts.blocked(item.blocker().orElseThrow(), texts);
+        };
+        cell.setText(item.target() + note);
+        cell.setGraphic(new IconView(
+                switch (item.place()) {
+                    case FREE, SAME, MERGED -> item.source() instanceof DirectoryNode ? Icon.DIRECTORY : Icon.KEY;
+                    case TAKEN -> Icon.WARNING;
+                    case BLOCKED -> Icon.ERROR;
+                }));
     }
 }

@@ -128,7 +128,7 @@ final class TransferDialog extends RequestDialog {
         content()
                 .getChildren()
                 .addAll(
-                        sources(),
+                        paths(request.sources(), context.texts()),
                         field(context.texts().get(request.isOne() ? "transfer.path" : "transfer.directory"), place),
                         shown);
         onClosed(planning::cancel);
@@ -170,18 +170,6 @@ final class TransferDialog extends RequestDialog {
             close();
             planned.map(PlanPane::plan).filter(Plan::hasTargets).ifPresent(start);
         }
-    }
-
-    private Node sources() {
-        VBox lines = new VBox();
-        request.sources().stream()
-                .limit(4)
-                .forEach(source -> lines.getChildren().add(Nodes.label(source.toString(), "dialog-path")));
-        int more = request.sources().size() - 4;
-        if (more > 0) {
-            lines.getChildren().add(Nodes.label(context.texts().get("transfer.more", more), "remark"));
-        }
-        return lines;
     }
 
     private void clearPlan() {

@@ -5,7 +5,7 @@ import io.e3fx.app.keys.operations.WriteForm.Method;
 import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.app.ui.ChoiceNames;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -45,16 +46,16 @@ final class WriteDialog extends RequestDialog {
     private final Page page;
     private final KeyAccess access;
     private final Consumer<KeyNode> previewDelete;
-    private final ComboBox<Method> method = new ComboBox<>();
+    private final ComboBox<Method> method;
     private final TextField key = new TextField();
     private final TextArea value = new FormArea();
     private final TextField ttl = new TextField();
     private final TextField prevIndex = new TextField();
     private final TextField prevValue = new TextField();
-    private final ComboBox<PrevExist> prevExist = new ComboBox<>();
+    private final ComboBox<PrevExist> prevExist;
     private final CheckBox dir = new CheckBox("dir");
-    private final CheckBox refresh = new CheckBox();
-    private final CheckBox recursive = new CheckBox();
+    private final CheckBox refresh;
+    private final CheckBox recursive;
     private final Label line = Nodes.paragraph("", "command-text");
     private final Label response = Nodes.paragraph("", "write-answer");
 
@@ -73,15 +74,13 @@ final class WriteDialog extends RequestDialog {
         this.page = page;
         this.access = access;
         this.previewDelete = previewDelete;
-        method.getItems().setAll(Method.values());
-        method.setValue(Method.PUT);
-        method.setConverter(new ChoiceNames<>(page.context().texts(), "write.method."));
-        prevExist.getItems().setAll(PrevExist.values());
-        prevExist.setValue(PrevExist.ANY);
-        prevExist.setConverter(new ChoiceNames<>(page.context().texts(), "write.prevExist."));
+        Controls ui = page.controls("write");
+        method = ui.choice("method", List.of(Method.PUT, Method.POST, Method.DELETE));
+        prevExist = ui.choice("prevExist", List.of(PrevExist.ANY, PrevExist.TRUE, PrevExist.FALSE));
+        refresh = ui.checkBox("refresh", false);
+        recursive = ui.checkBox("recursive", false);
         key.setText(path.toString());
-        method.setId("write-method");
-        recursive.setId("write-recursive");
+
         key.setId("write-key");
         value.setId("write-value");
         value.setPrefRowCount(3);
@@ -100,10 +99,7 @@ final class WriteDialog extends RequestDialog {
         VBox command = new VBox(line);
         command.getStyleClass().addAll("command", "write-line");
         Nodes.show(dir, page.cluster().session().has(Trait.DIRECTORIES));
-        refresh.setText(text("write.refresh"));
-        recursive.setText(text("write.recursive"));
-        HBox flags = new HBox(dir, refresh, recursive);
-        flags.getStyleClass().add("write-row");
+
         content()
                 .getChildren()
                 .addAll(
@@ -111,10 +107,14 @@ final class WriteDialog extends RequestDialog {
                         field(text("new.value"), value),
                         row(field(text("write.ttl"), ttl), field(text("write.prevExist"), prevExist)),
                         row(field(text("write.prevIndex"), prevIndex), field(text("write.prevValue"), prevValue)),
-                        flags,
+                        Nodes.row("write-row", dir, refresh, recursive),
                         command,
                         response);
-        listen();
+        Stream.of(method, prevExist).forEach(choice -> choice.valueProperty().subscribe(this::showLine));
+        Stream.of(key, value, ttl, prevIndex, prevValue)
+                .forEach(field -> field.textProperty().subscribe(this::showLine));
+        Stream.of(dir, refresh, recursive)
+                .forEach(flag -> flag.selectedProperty().subscribe(this::showLine));
         showLine();
     }
 
@@ -148,7 +148,7 @@ final class WriteDialog extends RequestDialog {
                                     previewDelete.accept(node);
                                 },
                                 () -> showError(page.text("problem.100", deleted))),
-                        failure -> showError(page.context().failureMessages().apply(failure)));
+                        failure -> showError(page.describe(failure)));
     }
 
     private static boolean replacesTtl(Write write) {
@@ -165,18 +165,6 @@ final class WriteDialog extends RequestDialog {
                             return Map.entry(outcome, ConflictText.of(access, write.guard(), outcome));
                         },
                         response -> showResult(response.getKey(), response.getValue()));
-    }
-
-    private void listen() {
-        method.valueProperty().subscribe(this::showLine);
-        prevExist.valueProperty().subscribe(this::showLine);
-        for (TextField field : new TextField[] {key, ttl, prevIndex, prevValue}) {
-            field.textProperty().subscribe(this::showLine);
-        }
-        value.textProperty().subscribe(this::showLine);
-        for (CheckBox flag : new CheckBox[] {dir, refresh, recursive}) {
-            flag.selectedProperty().subscribe(this::showLine);
-        }
     }
 
     private WriteForm form() {
@@ -234,8 +222,7 @@ final class WriteDialog extends RequestDialog {
             case WriteOutcome.Conflict _ ->
                 showError(
                         conflictText.map(conflict -> conflict.in(page::text)).orElseGet(() -> text("write.conflict")));
-            case WriteOutcome.Rejected(var problem) ->
-                showError(page.context().failureMessages().apply(problem));
+            case WriteOutcome.Rejected(var problem) -> showError(page.describe(problem));
             case WriteOutcome.Unknown _ -> showError(text("problem.unknown"));
         }
         fit();
@@ -249,16 +236,14 @@ final class WriteDialog extends RequestDialog {
                             ? ""
                             : Long.toString(event.node().modRevision()));
         }
-        return page.context()
-                .texts()
-                .get(
-                        "write.done",
-                        event.label(),
-                        event.node().key(),
-                        Texts.number(event.node().modRevision()),
-                        event.prevNode()
-                                .map(before -> Texts.number(before.modRevision()))
-                                .orElse("\u2013"));
+        return page.text(
+                "write.done",
+                event.label(),
+                event.node().key(),
+                Texts.number(event.node().modRevision()),
+                event.prevNode()
+                        .map(before -> Texts.number(before.modRevision()))
+                        .orElse("\u2013"));
     }
 
     private static String shortened(String command) {

@@ -1,7 +1,9 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Key;
+import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -36,7 +38,10 @@ public final class UndoCommands implements ChangesViewModel.Prompts {
 
     @Override
     public void confirmLostBytes(List<Key> corrupt, Runnable proceed) {
-        new LostBytesDialog(page.host().window(), corrupt, page.context().texts(), proceed).show();
+        page.form(Icon.WARNING, "changes.lost", corrupt.size())
+                .destructive()
+                .add(RequestDialog.paths(corrupt, page.context().texts()))
+                .confirm(proceed);
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.experiment.Experiment;
@@ -42,7 +41,6 @@ public final class ExperimentsTool implements Tool {
     private final Optional<ExperimentsViewModel> model;
     private final ExperimentTexts texts;
     private final Supplier<Node> lanes;
-    private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates the tool.
@@ -65,12 +63,12 @@ public final class ExperimentsTool implements Tool {
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
         if (model.isEmpty()) {
-            COMMANDS.forEach(command -> commands.on(command, () -> page.host().warn(texts.get("elsewhere"))));
+
             return;
         }
         ExperimentsViewModel experiments = model.get();
-        ExperimentsView view = new ExperimentsView(experiments, texts, () -> start(experiments), lanes.get());
-        subscriptions.add(view::close);
+        ExperimentsView view =
+                new ExperimentsView(experiments, texts, () -> start(experiments), lanes.get(), page.scope());
         panes.addClusterSection(ID, texts.get("title"), view);
         panes.addBanner(banner(experiments, view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));
@@ -80,15 +78,11 @@ public final class ExperimentsTool implements Tool {
                     panes.open(ID);
                 }))
                 .toList());
+        commands.enableWhen(CANCEL, experiments.phaseProperty().isEqualTo(Phase.RUNNING));
         commands.on(CANCEL, () -> {
             panes.open(ID);
             experiments.cancel();
         });
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
     }
 
     private Banner banner(ExperimentsViewModel experiments, Node view, Runnable open) {
@@ -113,8 +107,7 @@ public final class ExperimentsTool implements Tool {
                         cancel);
             }
         };
-        subscriptions.add(experiments.phaseProperty().subscribe(_ -> update.run()));
-        subscriptions.add(view.sceneProperty().subscribe(_ -> update.run()));
+        page.scope().onChange(update, experiments.phaseProperty(), view.sceneProperty());
         return banner;
     }
 

@@ -2,19 +2,19 @@ package io.e3fx.app.local.logs;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
 import io.e3fx.app.ui.value.Finder;
 import io.e3fx.icons.Icon;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
@@ -24,52 +24,39 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 
 /** The members' merged logs, or one member's. It follows the end until the user scrolls up. */
-final class LogsView extends BorderPane implements AutoCloseable {
+final class LogsView extends BorderPane {
 
     private static final KeyCombination FIND = new KeyCodeCombination(KeyCode.F, KeyCombination.SHORTCUT_DOWN);
 
-    /** The actions that the view delegates to the window. */
-    interface Actions {
-        /** Puts the lines on the clipboard. */
-        void copy(String lines);
-
-        /** Shows the folder with the logs in the system's file manager. */
-        void openFolder();
-    }
-
     private final LogsViewModel model;
-    private final HBox names = new HBox();
+    private final HBox names = Nodes.row("log-names");
     private final TextBuffer buffer = new TextBuffer();
     private final TextView view;
     private final Finder finder;
-    private final Subscriptions subscriptions = new Subscriptions();
+
     private List<String> members = List.of();
     private boolean isShowing;
 
-    LogsView(LogsViewModel model, MembersViewModel members, Actions actions, PageContext context) {
+    LogsView(Page page, LogsViewModel model, MembersViewModel members) {
         this.model = model;
-        Texts texts = context.texts();
-        view = new TextView(buffer, List.of(), TextNames.of(texts.get("logs.title"), texts::get));
+        PageContext context = page.context();
+        Controls ui = page.controls("logs");
+        view = new TextView(buffer, List.of(), TextNames.of(ui.text("title"), page::text));
         view.setId("log");
         view.wrapsProperty().bind(context.choices().wrapsProperty());
         finder = new Finder(context.values(), buffer, view::find, view::requestFocus);
-        ToggleButton follow = new ToggleButton(texts.get("logs.follow"));
-        follow.setId("log-follow");
-        follow.getStyleClass().add(Styles.SMALL);
-        follow.selectedProperty().bindBidirectional(model.followsProperty());
-        names.getStyleClass().add("log-names");
-        names.getChildren().add(button(Optional.empty(), texts.get("logs.all")));
-        Button copy = Nodes.button(Icon.COPY, texts.get("logs.copy"), () -> actions.copy(buffer.text()), Styles.SMALL);
-        copy.setId("log-copy");
-        Button folder = Nodes.button(Icon.DIRECTORY_OPEN, texts.get("logs.folder"), actions::openFolder, Styles.SMALL);
-        folder.setId("log-folder");
-        Button find = Nodes.button(Icon.SEARCH, texts.get("logs.find"), finder::find, Styles.SMALL);
-        find.setId("log-find");
-        HBox head = new HBox(names, Nodes.spacer(), follow, find, copy, folder);
-        head.setAlignment(Pos.CENTER_LEFT);
-        head.getStyleClass().add("tool-head");
+        names.getChildren().add(button(Optional.empty(), ui.text("all")));
+        HBox head = Nodes.row(
+                "tool-head",
+                names,
+                Nodes.spacer(),
+                ui.toggle("follow", model.followsProperty()),
+                ui.button("find", Icon.SEARCH, finder::find),
+                ui.button("copy", Icon.COPY, () -> page.host().copy(buffer.text(), ui.text("copied"))),
+                ui.button("folder", Icon.DIRECTORY_OPEN, () -> openFolder(page)));
         setTop(new VBox(head, finder.bar()));
         setCenter(view);
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
@@ -78,19 +65,21 @@ final class LogsView extends BorderPane implements AutoCloseable {
                 model.followsProperty().set(false);
             }
         });
-        subscriptions.add(members.cardsProperty().subscribe(this::showNames));
-        subscriptions.add(model.memberProperty().subscribe(_ -> showSelected()));
-        subscriptions.add(model.textProperty().subscribe(this::show));
-        subscriptions.add(buffer.stateProperty().subscribe((_, _) -> moved()));
-        subscriptions.add(sceneProperty().subscribe(scene -> model.setVisible(scene != null)));
+        buffer.stateProperty().subscribe((_, _) -> moved());
+        Subscriptions scope = page.scope();
+        scope.add(Subscription.combine(view.wrapsProperty()::unbind, finder::close, view::close));
+        scope.watch(members.cardsProperty(), this::showNames);
+        scope.watch(model.memberProperty(), _ -> showSelected());
+        scope.watch(model.textProperty(), this::show);
+        scope.watch(Nodes.onScreen(this), model::setVisible);
     }
 
-    @Override
-    public void close() {
-        subscriptions.close();
-        view.wrapsProperty().unbind();
-        finder.close();
-        view.close();
+    private void openFolder(Page page) {
+        try {
+            FileManager.open(model.folder());
+        } catch (IOException _) {
+            page.host().warn(page.text("logs.noFileManager", model.folder()));
+        }
     }
 
     private void showNames(List<MembersViewModel.Card> cards) {

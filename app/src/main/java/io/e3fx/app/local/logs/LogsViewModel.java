@@ -17,7 +17,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 
 /** Tails the merged logs of all members, or one member's log, while the view is visible. Confined to the FX thread. */
-public final class LogsViewModel implements AutoCloseable {
+final class LogsViewModel implements AutoCloseable {
 
     /** Frequent enough to look live. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
@@ -33,7 +33,7 @@ public final class LogsViewModel implements AutoCloseable {
     private LogBuffer end = LogBuffer.EMPTY;
     private boolean isVisible;
 
-    public LogsViewModel(LocalViewModel local, Background background) {
+    LogsViewModel(LocalViewModel local, Background background) {
         this.local = local;
         this.reading = new Latest(background);
         follows.subscribe((_, _) -> read());
@@ -56,11 +56,6 @@ public final class LogsViewModel implements AutoCloseable {
     /** The folder that contains the logs. */
     Path folder() {
         return local.folder();
-    }
-
-    /** Shows the log of this member, and follows it. */
-    public void selectMember(String name) {
-        select(Optional.of(name));
     }
 
     /** Sets the cluster's members. If the selected member has left, shows all logs instead. */

@@ -13,7 +13,6 @@ import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
-import io.e3fx.app.local.logs.LogsViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.PageContext;
@@ -66,7 +65,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final RequestsViewModel requests;
     private final InstantSource leaseClock;
 
-    private final Optional<LogsViewModel> logs;
     private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
     private final ReadOnlyObjectWrapper<ConnectionStatus> status =
             new ReadOnlyObjectWrapper<>(ConnectionStatus.CONNECTING);
@@ -97,9 +95,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.add(status.map(ConnectionStatus::state).subscribe((_, _) -> checkHealth.run()));
         leaseClock = session.isSnapshot() ? InstantSource.fixed(context.clock().instant()) : context.clock();
 
-        logs = memberActions instanceof LocalViewModel local
-                ? Optional.of(new LogsViewModel(local, context.background()))
-                : Optional.empty();
         tasks = new TasksViewModel(context.background(), context.clock());
         changes = new ChangesViewModel(
                 guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
@@ -204,11 +199,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** The clock that schedules lease polls. It is fixed for a snapshot, so each lease is read only once. */
     InstantSource leaseClock() {
         return leaseClock;
-    }
-
-    /** The members' logs; empty unless the cluster is local. */
-    public Optional<LogsViewModel> logs() {
-        return logs;
     }
 
     /** The experiments; absent unless the cluster is local. */

@@ -47,17 +47,8 @@ public final class Tools {
                     (page, of) -> new SearchTool(
                             page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks())),
             Kind.ofCluster(List.of(), (page, of) -> new DraftsTool(page, of.tabs())),
-            Kind.ofCluster(
-                    List.of(),
-                    (page, of) -> new MemberPaletteTool(
-                            page, of.members(), member -> of.logs().ifPresent(logs -> logs.selectMember(member)))),
-            Kind.ofCluster(
-                    List.of(),
-                    (page, of) -> new OverviewTool(
-                            page,
-                            of.members(),
-                            of.health(),
-                            member -> of.logs().ifPresent(logs -> logs.selectMember(member)))),
+            Kind.ofCluster(List.of(), (page, of) -> new MemberPaletteTool(page, of.members())),
+            Kind.ofCluster(List.of(), (page, of) -> new OverviewTool(page, of.members(), of.health())),
             Kind.ofCluster(TimelineTool.COMMANDS, (page, of) -> new TimelineTool(page, of.timeline())),
             Kind.ofCluster(
                     ExperimentsTool.COMMANDS,
@@ -72,7 +63,7 @@ public final class Tools {
                     MemberComparisonTool.COMMANDS,
                     (page, of, reads) -> new MemberComparisonTool(page, of.members(), reads)),
             Kind.ofCluster(MaintenanceTool.COMMANDS, (page, of) -> new MaintenanceTool(page, of.members())),
-            Kind.ofCluster(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members(), of.logs())),
+            Kind.ofCluster(LogsTool.COMMANDS, (page, of) -> new LogsTool(page, of.members())),
             Kind.of(LeasesTool.COMMANDS, (page, _) -> new LeasesTool(page)),
             Kind.needing(
                     KeyspaceSession::accounts,

@@ -45,14 +45,13 @@ class TtlDialogTest {
                 new ValueChoices());
         stage.setScene(new Scene(new Label("behind"), 400, 300));
         stage.show();
-        new TtlDialog(
-                        stage,
-                        List.of(Key.of("/a"), Key.of("/b")),
-                        true,
-                        true,
-                        context,
-                        (change, notice) -> decided.addAll(List.of(change, notice)))
-                .show();
+        TtlDialog.show(
+                stage,
+                List.of(Key.of("/a"), Key.of("/b")),
+                true,
+                true,
+                context.texts(),
+                (change, notice) -> decided.addAll(List.of(change, notice)));
     }
 
     @Test

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class AccountsTool implements Tool {
 
     private static final String ID = "access";
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+    private static final int MIN_POLL_SECONDS = 10;
 
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
@@ -43,7 +43,7 @@ public final class AccountsTool implements Tool {
     public AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
         this.accounts = accounts;
-        poll = new Poll<>(page.context().background(), POLL_INTERVAL, () -> accounts::read);
+        poll = new Poll<>(page.context().background(), _ -> pause(), () -> accounts::read);
     }
 
     @Override
@@ -66,6 +66,13 @@ public final class AccountsTool implements Tool {
         Optional<ClusterAccounts> found = page.cluster().session().accounts();
         found.ifPresent(accounts ->
                 new AccountsTool(page, accounts).ask(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
+    }
+
+    /** etcd commits a Raft entry for each user or role that is read, so the poll reads about one per second at most. */
+    private Duration pause() {
+        Accounts last = poll.valueProperty().get().orElse(Accounts.UNKNOWN);
+        int count = last.users().size() + last.roles().size();
+        return Duration.ofSeconds(Math.max(MIN_POLL_SECONDS, count));
     }
 
     private void start(Action action, AccountSelection selection) {

@@ -113,6 +113,10 @@ public final class Safeguard {
 
     /** Whether keys may be changed; if not, the user sees a warning. */
     public boolean mayWrite() {
+        if (cluster.source().isPast()) {
+            host.warn(text("travel.readOnly"), text("travel.leave"), cluster::readLive);
+            return false;
+        }
         return allowsOrWarns(
                 writeRule.allowsWrites() && cluster.kubernetesGuard().state() != KubernetesGuard.State.GUARDING);
     }

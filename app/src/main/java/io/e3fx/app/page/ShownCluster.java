@@ -4,6 +4,7 @@ import io.e3fx.app.copyas.ApiRequests;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -21,6 +22,24 @@ public interface ShownCluster {
 
     /** Reads and writes keys, and keeps a journal of the writes for undo. */
     KeyAccess access();
+
+    /** The keys that the tree, the editor and Find display. */
+    ReadOnlyObjectProperty<KeySource> sourceProperty();
+
+    default KeySource source() {
+        return sourceProperty().get();
+    }
+
+    void readFrom(KeySource source);
+
+    default void readLive() {
+        readFrom(new KeySource.Live(access()));
+    }
+
+    /** The displayed keys for exports and copies, but never a member's data, which may lack committed writes. */
+    default KeyAccess committedKeys() {
+        return source().isPast() ? source().keys() : access();
+    }
 
     /** The guard that protects Kubernetes keys. {@link #access} consults it before each write. */
     KubernetesGuard kubernetesGuard();

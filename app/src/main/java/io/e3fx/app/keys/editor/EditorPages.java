@@ -169,6 +169,10 @@ final class EditorPages implements AutoCloseable {
     }
 
     private void follow(EditState state) {
+        if (model.isPast()) {
+            page.set(VALUE);
+            return;
+        }
         state.path().ifPresent(key -> resume(key, state));
         Page own = state.path().map(key -> pages.getOrDefault(key, VALUE)).orElse(VALUE);
         if (isPossible(own, state)) {

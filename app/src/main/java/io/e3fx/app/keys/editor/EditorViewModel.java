@@ -5,6 +5,7 @@ import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
 import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
@@ -61,7 +62,7 @@ public final class EditorViewModel {
     private final Set<Key> restoredKeys = new HashSet<>();
 
     private Set<Key> open = Set.of();
-    private KeyAccess source;
+    private KeySource source;
     private boolean isHeld;
     private Predicate<Key> elsewhere = _ -> false;
 
@@ -83,7 +84,7 @@ public final class EditorViewModel {
             InstantSource clock,
             Function<Key, Optional<KeyNode>> knownDirectory) {
         this.access = access;
-        this.source = access;
+        this.source = new KeySource.Live(access);
         this.background = background;
         this.clock = clock;
         this.knownDirectory = knownDirectory;
@@ -114,7 +115,7 @@ public final class EditorViewModel {
                 if (state.get().typed().isEmpty()) {
                     draft.merge().ifPresent(merge -> merges.put(key, merge));
                     state.set(restored);
-                    read(key);
+                    read(key, true);
                 }
             } else if (retainedDraft(key).isEmpty()) {
                 draft.merge().ifPresent(merge -> merges.put(key, merge));
@@ -128,8 +129,14 @@ public final class EditorViewModel {
         return Optional.ofNullable(retained.get(key)).flatMap(EditState::typed);
     }
 
+    /** Whether a past revision is shown. All drafts are then retained, and still follow the cluster. */
+    boolean isPast() {
+        return source.isPast();
+    }
+
+    /** Whether the key's current state is shown. */
     private boolean isShown(Key key) {
-        return state.get().path().filter(key::equals).isPresent();
+        return !isPast() && state.get().path().filter(key::equals).isPresent();
     }
 
     private void publishDrafts() {
@@ -179,11 +186,21 @@ public final class EditorViewModel {
         if (key.equals(state.get().path())) {
             return;
         }
+        retainShown();
+        show(key);
+    }
+
+    private void retainShown() {
         EditState left = state.get();
-        left.path().ifPresent(path -> stateToRetain(path, left).ifPresent(stored -> retained.put(path, stored)));
-        Optional<EditState> back = key.map(retained::remove);
-        state.set(back.orElseGet(() -> left.next(new Input.Selected(key))));
-        key.ifPresent(this::read);
+        left.path()
+                .filter(this::isShown)
+                .ifPresent(path -> stateToRetain(path, left).ifPresent(stored -> retained.put(path, stored)));
+    }
+
+    private void show(Optional<Key> key) {
+        Optional<EditState> back = key.filter(_ -> !isPast()).map(retained::remove);
+        state.set(back.orElseGet(() -> EditState.initial().next(new Input.Selected(key))));
+        reload();
     }
 
     /** Sets the open keys. Their values are cached and shown immediately when they are selected again. */
@@ -210,21 +227,22 @@ public final class EditorViewModel {
     }
 
     /** Switches the source of displayed values. Drafts are still compared with, and saved to, the cluster. */
-    public void readFrom(KeyAccess keys) {
-        source = keys;
+    public void readFrom(KeySource keys) {
+        retainShown();
         retained.values().removeIf(retainedState -> !isDraft(retainedState));
-        if (state.get().typed().isEmpty()) {
-            state.set(EditState.initial().next(new Input.Selected(state.get().path())));
-        }
-        reload();
+        source = keys;
+        show(state.get().path());
     }
 
     public void reload() {
-        state.get().path().ifPresent(this::read);
+        state.get().path().ifPresent(key -> read(key, !isPast() && draftKeys().contains(key)));
     }
 
     /** Starts editing the displayed key, unless another page has a draft of it or the draft limit has been reached. */
     public void edit() {
+        if (isPast()) {
+            return;
+        }
         if (isElsewhere()) {
             handleShown(new Input.Hold(EditState.ViewNote.DRAFT_ELSEWHERE));
         } else if (DraftLimits.DEFAULTS.hasCapacity(drafts.get().values())) {
@@ -374,21 +392,22 @@ public final class EditorViewModel {
     /**
      * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
      */
-    private void read(Key key) {
-        Optional<KeyNode> known = knownDirectory.apply(key);
-        boolean hasDraft = draftKeys().contains(key);
-        if (known.isPresent() && !hasDraft) {
-            handle(key, new Input.Read(known.get()));
-            return;
-        }
-        KeyAccess from = source;
+    private void read(Key key, boolean hasDraft) {
+        KeySource from = source;
         Consumer<Input> done = input -> {
-            if (hasDraft || from.equals(source)) {
+            if (hasDraft || (from.equals(source) && !isPast())) {
                 handle(key, input);
+            } else if (from.equals(source) && state.get().path().equals(Optional.of(key))) {
+                handleShown(input);
             }
         };
+        var known = knownDirectory.apply(key);
+        if (known.isPresent() && !hasDraft) {
+            done.accept(new Input.Read(known.get()));
+            return;
+        }
         var _ = background.request(
-                () -> hasDraft ? access.get(key) : from.findInTree(key),
+                () -> hasDraft ? access.get(key) : from.keys().findInTree(key),
                 current ->
                         done.accept(current.map(node -> found(node.at(key))).orElseGet(() -> new Input.NotFound(key))),
                 failure -> done.accept(new Input.NotRead(key, failure)));
@@ -405,7 +424,7 @@ public final class EditorViewModel {
         handle(key, written);
         EditState next = isShown(key) ? state.get() : retained.get(key);
         if (next instanceof EditState.Comparing || next instanceof EditState.Resolving) {
-            read(key);
+            read(key, true);
         }
     }
 

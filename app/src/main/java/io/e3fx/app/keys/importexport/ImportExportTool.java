@@ -73,7 +73,7 @@ public final class ImportExportTool implements Tool {
         new ExportDialog(
                         page.host(),
                         new ExportViewModel(
-                                page.cluster().access(),
+                                page.cluster().committedKeys(),
                                 page.cluster().session().access().separator(),
                                 page.context().background()),
                         selected.isEmpty() ? List.of(page.cluster().keys().top()) : selected,

@@ -68,6 +68,9 @@ public final class KeyTreeViewModel {
     private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.CURRENT);
     private final List<Listener> listeners = new ArrayList<>();
 
+    /** In the past, a directory stays expanded across revisions in which it does not exist. */
+    private boolean isPast;
+
     /** A tree of all keys. */
     KeyTreeViewModel(KeyAccess access, Background background, Function<EtcdException, String> failureMessages) {
         this(Key.ROOT, true, access, background, failureMessages);
@@ -315,6 +318,18 @@ public final class KeyTreeViewModel {
         source.onFailure(listener);
     }
 
+    /** Switches to or from a past revision. Forgets all rows, so that those of two revisions are never mixed. */
+    public void startOver(KeyAccess keys, boolean isPastRevision) {
+        isPast = isPastRevision;
+        Set<Key> forgotten = tree.get().loadedDirectories();
+        loads.cancelAll();
+        source.set(keys);
+        contents.clearPlaceholders();
+        tree.set(KeyTree.empty(false));
+        reloadAll();
+        changed(forgotten, Set.of());
+    }
+
     private void reloadAfterGap() {
         tree.set(tree.get().afterGap());
         outdated.addAll(tree.get().loadedDirectories());
@@ -382,7 +397,7 @@ public final class KeyTreeViewModel {
     }
 
     private void closeGone(Key directory) {
-        if (!directory.isAtOrBelow(top)) {
+        if (isPast || !directory.isAtOrBelow(top)) {
             return;
         }
         expanded.closeGone(
@@ -401,6 +416,10 @@ public final class KeyTreeViewModel {
             tree.set(tree.get().loaded(directory, loaded.children(), lookup.revision()));
             closeGone(directory);
             rereads.directoryLoaded(directory);
+            Stream.concat(expanded.in(directory).stream(), selectedProperty().get().stream())
+                    .filter(child -> child.parent().equals(directory) && isDirectory(child))
+                    .filter(child -> !contents.withPlaceholders().contains(child))
+                    .forEach(this::ensureLoaded);
         } else {
             update(directory, lookup);
         }

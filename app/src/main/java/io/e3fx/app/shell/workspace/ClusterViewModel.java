@@ -17,6 +17,7 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.connection.Trait;
@@ -54,6 +55,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             new ReadOnlyObjectWrapper<>(KubernetesGuard.State.IDLE);
     private final TasksViewModel tasks;
     private final ChangesViewModel changes;
+    private final ReadOnlyObjectWrapper<KeySource> source;
     private final KeyTreeViewModel keys;
     private final EditorViewModel editor;
     private final KeyTabsViewModel tabs;
@@ -98,6 +100,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         tasks = new TasksViewModel(context.background(), context.clock());
         changes = new ChangesViewModel(
                 guard.guard(session.keys()), tasks, context.background(), context.clock(), this::acceptSilent);
+        source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));
         keys = new KeyTreeViewModel(
                 session.access().start(),
                 session.has(Trait.HIDDEN_KEYS),
@@ -123,6 +126,25 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     @Override
     public JournaledKeys access() {
         return changes.keys();
+    }
+
+    @Override
+    public ReadOnlyObjectProperty<KeySource> sourceProperty() {
+        return source.getReadOnlyProperty();
+    }
+
+    @Override
+    public void readFrom(KeySource next) {
+        if (next.equals(source())) {
+            return;
+        }
+        if (next.isPast() || source().isPast()) {
+            keys.startOver(next.keys(), next.isPast());
+        } else {
+            keys.readFrom(next.keys());
+        }
+        editor.readFrom(next);
+        source.set(next);
     }
 
     @Override
@@ -244,7 +266,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     private void acceptWatchUpdates(List<WatchUpdate> updates) {
-        keys.accept(updates);
+        if (!source().isPast()) {
+            keys.accept(updates);
+        }
         listeners.forEach(listener -> listener.accept(updates));
         for (WatchUpdate update : updates) {
             watch = watch.after(update);

@@ -2,32 +2,32 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyAccess;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
-/**
- * Shows one member's local data in the tree and the editor until the cluster regains quorum. All other features keep
- * using linearizable reads. Confined to the FX thread.
- */
+/** Shows a member's own data until the cluster has a quorum again. Confined to the FX thread. */
 final class MemberDataViewModel {
 
     private final ShownCluster cluster;
     private final Latest reads;
     private final Consumer<EtcdException> failed;
-    private final ReadOnlyObjectWrapper<Optional<MemberData>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<MemberData>> shown = new ReadOnlyObjectWrapper<>();
 
     MemberDataViewModel(ShownCluster cluster, Background background, Consumer<EtcdException> failed) {
         this.cluster = cluster;
         this.reads = new Latest(background);
         this.failed = failed;
+        shown.bind(cluster.sourceProperty()
+                .map(source ->
+                        source instanceof KeySource.Member(MemberData data) ? Optional.of(data) : Optional.empty()));
     }
 
     /** The member data being displayed; empty while the page shows data that a quorum has confirmed. */
@@ -45,13 +45,8 @@ final class MemberDataViewModel {
     void show() {
         cluster.session()
                 .memberData()
-                .ifPresent(source -> reads.request(
-                        source::newest,
-                        data -> {
-                            shown.set(Optional.of(data));
-                            readFrom(data.keys());
-                        },
-                        failed));
+                .ifPresent(source ->
+                        reads.request(source::newest, data -> cluster.readFrom(new KeySource.Member(data)), failed));
     }
 
     /**
@@ -66,16 +61,10 @@ final class MemberDataViewModel {
         if (status.isConnected()) {
             reads.cancel();
             if (shown.get().isPresent()) {
-                shown.set(Optional.empty());
-                readFrom(cluster.access());
+                cluster.readLive();
             }
         } else if (status.endpoint().isEmpty() && shown.get().isEmpty() && isOffered()) {
             show();
         }
-    }
-
-    private void readFrom(KeyAccess keys) {
-        cluster.keys().readFrom(keys);
-        cluster.editor().readFrom(keys);
     }
 }

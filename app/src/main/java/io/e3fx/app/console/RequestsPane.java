@@ -100,7 +100,7 @@ final class RequestsPane extends BorderPane {
     }
 
     private Optional<String> line(Program program) {
-        ConnectionSettings access = page.cluster().session().access();
+        ConnectionSettings access = page.session().access();
         return table.selected()
                 .flatMap(sent -> RequestText.to(access, sent.endpoint()).line(program, sent.request()));
     }

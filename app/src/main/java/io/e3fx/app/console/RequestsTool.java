@@ -2,6 +2,7 @@ package io.e3fx.app.console;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -9,8 +10,8 @@ import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.JournaledKeys;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The Requests pane of a cluster's page, and the dialog that sends a request. */
 public final class RequestsTool implements Tool {
@@ -18,19 +19,24 @@ public final class RequestsTool implements Tool {
     /** Prompts for a curl command and sends its request. */
     public static final AppCommand RUN = new AppCommand("runCurl", Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
-    public static final List<AppCommand> COMMANDS = List.of(RUN);
-
     private final Page page;
     private final JournaledKeys keys;
     private final RawRequests sender;
     private final RequestsViewModel requests;
 
-    /** Creates the tool. {@code keys} records what a request changes in the journal. */
-    public RequestsTool(Page page, RequestsViewModel requests, JournaledKeys keys, RawRequests sender) {
+    public static <M> Feature<M> feature(Function<M, JournaledKeys> access) {
+        return Feature.optional(
+                (page, of) ->
+                        page.session().rawRequests().map(sender -> new RequestsTool(page, access.apply(of), sender)),
+                RUN);
+    }
+
+    private RequestsTool(Page page, JournaledKeys keys, RawRequests sender) {
         this.page = page;
         this.keys = keys;
-        this.sender = sender;
-        this.requests = requests;
+        this.sender = page.cluster().kubernetesGuard().guard(sender);
+        requests = new RequestsViewModel(page.cluster()::memberName);
+        page.cluster().onRequests(requests::accept);
     }
 
     @Override

@@ -72,7 +72,7 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
         this.texts = texts;
         this.background = background;
         this.faults = new LocalFaults(control::faults, background, background.scheduler());
-        this.experiments = new ExperimentsViewModel(control.folder(), background);
+        this.experiments = new ExperimentsViewModel(control.folder(), background, texts::message);
         this.events = new FxBatch<>(background.mailbox(), this::accept);
         refreshAddresses();
     }

@@ -5,7 +5,7 @@ import io.e3fx.icons.Icon;
 import java.util.Optional;
 
 /**
- * A menu command. A {@link Tool} declares its own commands as constants.
+ * A menu command. A {@link Feature} declares its own commands as constants.
  *
  * @param name the bundle key of its label, without the {@code menu.} prefix
  * @param place where it appears in the menu

@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Subscriptions;
@@ -18,6 +19,10 @@ public record Page(ShownCluster cluster, Safeguard safeguard, PageContext contex
     /** A text in the user's language. */
     public String text(String name, Object... facts) {
         return context.texts().get(name, facts);
+    }
+
+    public KeyspaceSession session() {
+        return cluster.session();
     }
 
     public Controls controls(String feature) {

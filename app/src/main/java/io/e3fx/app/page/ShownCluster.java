@@ -8,6 +8,7 @@ import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.KubernetesGuard;
 import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.transport.Endpoint;
@@ -56,6 +57,12 @@ public interface ShownCluster {
 
     /** Adds a listener that receives watch updates in batches, at most once per pulse, while the cluster is open. */
     void onWatchUpdates(Consumer<? super List<WatchUpdate>> listener);
+
+    /** Adds a listener that receives the sent requests in batches. */
+    void onRequests(Consumer<List<LoggedRequest>> listener);
+
+    /** The name of the member at this endpoint, or its host and port if the name is unknown. */
+    String memberName(Endpoint endpoint);
 
     /** Whether this change of a key was made through this page. */
     boolean isOwn(Key key, long modRevision);

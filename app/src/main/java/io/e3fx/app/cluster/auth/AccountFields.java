@@ -58,7 +58,7 @@ final class AccountFields {
         this.form = form;
         this.selection = selection;
         ui = page.controls("accounts");
-        boolean hasRanges = page.cluster().session().has(Trait.RANGE_PERMISSIONS);
+        boolean hasRanges = page.session().has(Trait.RANGE_PERMISSIONS);
         kind = ui.choice("keys", hasRanges ? List.of(Kind.values()) : List.of(Kind.PREFIX, Kind.KEY));
         access = ui.choice("may", List.of(Access.READ_WRITE, Access.READ, Access.WRITE));
         first = Nodes.grow(ui.input("first", ""));
@@ -162,7 +162,7 @@ final class AccountFields {
     }
 
     private void addPermission() {
-        KeyspaceSession session = page.cluster().session();
+        KeyspaceSession session = page.session();
         Key directory = page.cluster().selectedDirectory();
         if (!directory.isRoot()) {
             first.setText(directory.toString() + session.access().separator());

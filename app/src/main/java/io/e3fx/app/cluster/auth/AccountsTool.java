@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.auth;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
@@ -33,14 +34,17 @@ public final class AccountsTool implements Tool {
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
-
     private final Page page;
     private final ClusterAccounts accounts;
     private final Poll<Accounts> poll;
     private Optional<AccountsView> view = Optional.empty();
 
-    public AccountsTool(Page page, ClusterAccounts accounts) {
+    public static <M> Feature<M> feature() {
+        return Feature.optional(
+                (page, _) -> page.session().accounts().map(accounts -> new AccountsTool(page, accounts)), OPEN);
+    }
+
+    private AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
         this.accounts = accounts;
         poll = new Poll<>(page.context().background(), _ -> pause(), () -> accounts::read);
@@ -63,7 +67,7 @@ public final class AccountsTool implements Tool {
 
     /** Prompts for a user name and password without opening the Access page. */
     public static void signIn(Page page) {
-        Optional<ClusterAccounts> found = page.cluster().session().accounts();
+        Optional<ClusterAccounts> found = page.session().accounts();
         found.ifPresent(accounts ->
                 new AccountsTool(page, accounts).ask(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
     }
@@ -142,6 +146,6 @@ public final class AccountsTool implements Tool {
 
     /** Returns the connection settings for accessing the cluster as the given user. */
     private ConnectionSettings as(Credentials who, AccountSelection selection) {
-        return page.cluster().session().access().as(who, selection.known());
+        return page.session().access().as(who, selection.known());
     }
 }

@@ -224,7 +224,7 @@ final class AccountsView extends BorderPane {
 
     private void showActions() {
         AccountSelection now = selection();
-        boolean isLive = !page.cluster().session().isSnapshot();
+        boolean isLive = !page.session().isSnapshot();
         buttons.forEach((action, button) -> {
             button.setDisable(now.disabledReason(action).isPresent());
             Nodes.show(button, isLive && applies(action));

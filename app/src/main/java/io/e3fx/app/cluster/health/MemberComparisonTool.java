@@ -3,12 +3,13 @@ package io.e3fx.app.cluster.health;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.icons.Icon;
-import java.util.List;
+import java.util.function.Function;
 
 /** The section that compares one key across members. Confined to the FX thread. */
 public final class MemberComparisonTool implements Tool {
@@ -18,12 +19,18 @@ public final class MemberComparisonTool implements Tool {
     /** Compares the selected key. */
     public static final AppCommand OPEN = new AppCommand("compareMembers", Icon.CLUSTER, AppCommand.Place.MARK);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
-
     private final Page page;
     private final MemberComparisonViewModel model;
 
-    public MemberComparisonTool(Page page, MembersViewModel members, MemberReads reads) {
+    public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
+        return Feature.optional(
+                (page, of) -> page.session()
+                        .memberReads()
+                        .map(reads -> new MemberComparisonTool(page, members.apply(of), reads)),
+                OPEN);
+    }
+
+    private MemberComparisonTool(Page page, MembersViewModel members, MemberReads reads) {
         this.page = page;
         this.model = new MemberComparisonViewModel(
                 reads, members.clusterProperty()::get, page.context().background());
@@ -31,10 +38,11 @@ public final class MemberComparisonTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
+        page.scope().add(() -> model.setShown(false));
         panes.addClusterSection(
                 ID,
                 page.text("replicas.title"),
-                new MemberComparisonView(model, page.cluster().session().access()::path, page.context()));
+                new MemberComparisonView(model, page.session().access()::path, page.context()));
         commands.on(OPEN, () -> {
             page.cluster()
                     .keys()
@@ -44,10 +52,5 @@ public final class MemberComparisonTool implements Tool {
                     .ifPresent(model::compare);
             panes.open(ID);
         });
-    }
-
-    @Override
-    public void close() {
-        model.setShown(false);
     }
 }

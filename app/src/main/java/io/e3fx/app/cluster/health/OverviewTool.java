@@ -5,13 +5,14 @@ import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.cluster.members.MemberCards;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
@@ -24,9 +25,11 @@ public final class OverviewTool implements Tool {
     private final MembersViewModel members;
     private final HealthViewModel health;
 
-    private final Subscriptions subscriptions = new Subscriptions();
+    public static <M> Feature<M> feature(Function<M, MembersViewModel> members, Function<M, HealthViewModel> health) {
+        return Feature.live((page, of) -> new OverviewTool(page, members.apply(of), health.apply(of)));
+    }
 
-    public OverviewTool(Page page, MembersViewModel members, HealthViewModel health) {
+    private OverviewTool(Page page, MembersViewModel members, HealthViewModel health) {
         this.page = page;
         this.members = members;
         this.health = health;
@@ -36,7 +39,7 @@ public final class OverviewTool implements Tool {
     public void addTo(CommandTable commands, ToolPanes panes) {
         Button maintenance = button(
                 Icon.SETTINGS, "maintenance.title", "overview-maintenance", () -> commands.run(MaintenanceTool.OPEN));
-        Nodes.show(maintenance, page.cluster().session().maintenance().isPresent());
+        Nodes.show(maintenance, page.session().maintenance().isPresent());
         MemberCards cards = new MemberCards(
                 members,
                 url -> page.host().copy(url, page.text("copied.url")),
@@ -44,7 +47,7 @@ public final class OverviewTool implements Tool {
                 maintenance,
                 page.context().texts(),
                 page.context().clock());
-        subscriptions.add(cards::close);
+        page.scope().add(cards::close);
         FindingsView findings = new FindingsView(
                 "findings", finding -> finding.offersReclaim() ? List.of(reclaim(commands)) : List.of());
         OverviewView overview =
@@ -57,14 +60,9 @@ public final class OverviewTool implements Tool {
                         finding.offersReclaim()
                                 ? reclaim(commands)
                                 : button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID))));
-        subscriptions.add(health.bannersProperty().subscribe(banners::show));
+        page.scope().add(health.bannersProperty().subscribe(banners::show));
         // Hide the banners on the overview, which already lists the same findings.
         panes.addBanner(Nodes.shownWhen(banners, overview.sceneProperty().isNull()));
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
     }
 
     private Node reclaim(CommandTable commands) {

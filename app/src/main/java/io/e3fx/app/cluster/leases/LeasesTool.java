@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.leases;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
@@ -14,7 +15,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.icons.Icon;
-import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.StringProperty;
 import javafx.scene.control.Button;
@@ -29,11 +29,13 @@ public final class LeasesTool implements Tool {
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
-
     private final Page page;
 
-    public LeasesTool(Page page) {
+    public static <M> Feature<M> feature() {
+        return Feature.of((page, _) -> new LeasesTool(page), OPEN);
+    }
+
+    private LeasesTool(Page page) {
         this.page = page;
     }
 

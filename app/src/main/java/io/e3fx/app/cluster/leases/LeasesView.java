@@ -60,7 +60,7 @@ final class LeasesView extends BorderPane {
         this.model = model;
         ui = page.controls("leases");
         poll = model.poll();
-        isLive = !page.cluster().session().isSnapshot();
+        isLive = !page.session().isSnapshot();
         filter = ui.filter("filter");
         summary = Nodes.label("", "remark");
         note = ui.label("note", "remark", "page-note");

@@ -4,15 +4,16 @@ import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.icons.Icon;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The maintenance section of the Cluster page, and its confirmations. Confined to the FX thread. */
@@ -26,13 +27,14 @@ public final class MaintenanceTool implements Tool {
     /** Compacts, defragments and disarms NOSPACE, after a confirmation. */
     public static final AppCommand RECLAIM = new AppCommand("reclaimSpace", Icon.REFRESH, AppCommand.Place.CLUSTER);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN, RECLAIM);
-
     private final Page page;
     private final MembersViewModel members;
-    private final Subscriptions subscriptions = new Subscriptions();
 
-    public MaintenanceTool(Page page, MembersViewModel members) {
+    public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
+        return Feature.live((page, of) -> new MaintenanceTool(page, members.apply(of)), OPEN, RECLAIM);
+    }
+
+    private MaintenanceTool(Page page, MembersViewModel members) {
         this.page = page;
         this.members = members;
     }
@@ -46,17 +48,13 @@ public final class MaintenanceTool implements Tool {
                 .ifPresentOrElse(
                         maintenance -> {
                             MaintenanceView view = view(maintenance, commands);
-                            subscriptions.add(view::close);
+                            page.scope().add(view::close);
                             panes.addClusterSection(ID, page.text("maintenance.title"), view);
                             commands.on(OPEN, () -> panes.open(ID));
                         },
-                        () -> COMMANDS.forEach(command ->
-                                commands.on(command, () -> page.host().warn(page.text("maintenance.v2")))));
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
+                        () -> List.of(OPEN, RECLAIM)
+                                .forEach(command ->
+                                        commands.on(command, () -> page.host().warn(page.text("maintenance.v2")))));
     }
 
     private MaintenanceView view(ClusterMaintenance maintenance, CommandTable commands) {

@@ -1,11 +1,13 @@
 package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Offers the menus of local members in the command palette. Confined to the FX thread. */
@@ -14,7 +16,11 @@ public final class MemberPaletteTool implements Tool {
     private final Page page;
     private final MembersViewModel members;
 
-    public MemberPaletteTool(Page page, MembersViewModel members) {
+    public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
+        return Feature.live((page, of) -> new MemberPaletteTool(page, members.apply(of)));
+    }
+
+    private MemberPaletteTool(Page page, MembersViewModel members) {
         this.page = page;
         this.members = members;
     }
@@ -33,9 +39,6 @@ public final class MemberPaletteTool implements Tool {
                 ? List.of(new PaletteAction(page.text("palette.member"), page.text("palette.addMember"), runner::add))
                 : List.of());
     }
-
-    @Override
-    public void close() {}
 
     private Stream<PaletteAction> actions(MembersViewModel.Card card, MemberCommandRunner runner) {
         String name = card.member().name();

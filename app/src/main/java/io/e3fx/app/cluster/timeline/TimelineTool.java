@@ -2,11 +2,12 @@ package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.icons.Icon;
-import java.util.List;
+import java.util.function.Function;
 
 /** The Timeline section of the Cluster page. Confined to the FX thread. */
 public final class TimelineTool implements Tool {
@@ -16,13 +17,14 @@ public final class TimelineTool implements Tool {
     /** Shows the section. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
-
     private final Page page;
     private final TimelineViewModel model;
 
-    /** The model belongs to the cluster's tab, and outlives the page. */
-    public TimelineTool(Page page, TimelineViewModel model) {
+    public static <M> Feature<M> feature(Function<M, TimelineViewModel> timeline) {
+        return Feature.live((page, of) -> new TimelineTool(page, timeline.apply(of)), OPEN);
+    }
+
+    private TimelineTool(Page page, TimelineViewModel model) {
         this.page = page;
         this.model = model;
     }
@@ -40,8 +42,4 @@ public final class TimelineTool implements Tool {
                         page.context().failureMessages()));
         commands.on(OPEN, () -> panes.open(ID));
     }
-
-    /** The view releases the model when it leaves the screen. */
-    @Override
-    public void close() {}
 }

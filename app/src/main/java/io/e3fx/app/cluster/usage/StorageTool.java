@@ -2,18 +2,17 @@ package io.e3fx.app.cluster.usage;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.SnapshotUsage;
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
@@ -25,12 +24,13 @@ public final class StorageTool implements Tool {
     /** Opens the page. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
-
     private final Page page;
-    private final Subscriptions subscriptions = new Subscriptions();
 
-    public StorageTool(Page page) {
+    public static <M> Feature<M> feature() {
+        return Feature.of((page, _) -> new StorageTool(page), OPEN);
+    }
+
+    private StorageTool(Page page) {
         this.page = page;
     }
 
@@ -48,13 +48,8 @@ public final class StorageTool implements Tool {
         commands.on(OPEN, () -> panes.open(ID));
     }
 
-    @Override
-    public void close() {
-        subscriptions.close();
-    }
-
     private Optional<StorageViewModel.Source> source() {
-        KeyspaceSession session = page.cluster().session();
+        KeyspaceSession session = page.session();
         Bytes prefix = session.access().start().prefix();
         char separator = session.access().separator();
         return session.snapshot()
@@ -63,16 +58,16 @@ public final class StorageTool implements Tool {
     }
 
     private Node view(StorageViewModel.Source source, CommandTable commands) {
-        boolean isSnapshot = page.cluster().session().snapshot().isPresent();
+        boolean isSnapshot = page.session().snapshot().isPresent();
         StorageViewModel model = new StorageViewModel(source, page.context().background());
-        subscriptions.add(model::cancel);
+        page.scope().add(model::cancel);
         if (isSnapshot) {
             model.start();
         }
         StorageTexts texts =
                 new StorageTexts(page.context().texts(), page.context().failureMessages());
         return new StorageView(model, isSnapshot, texts, name -> {
-            Key key = Key.of(name, page.cluster().session().access().separator());
+            Key key = Key.of(name, page.session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
         });

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.Page;
@@ -19,6 +20,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
@@ -34,8 +36,6 @@ public final class EventsTool implements Tool {
     /** Toggles notifications about other clients' changes to the selected key or directory. */
     public static final AppCommand WATCH = new AppCommand("watch", Icon.BELL, AppCommand.Place.MARK).asToggle();
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN, WATCH);
-
     private final Page page;
     private final ShownCluster cluster;
     private final EventsViewModel model;
@@ -45,13 +45,11 @@ public final class EventsTool implements Tool {
 
     private Runnable openPane = () -> {};
 
-    /**
-     * Creates the tool for the page's cluster.
-     *
-     * @param changes the changes made through this app
-     * @param marked the keys and directories whose changes trigger notifications
-     */
-    public EventsTool(Page page, ChangesViewModel changes, MarkedKeys marked) {
+    public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, MarkedKeys> watched) {
+        return Feature.live((page, of) -> new EventsTool(page, changes.apply(of), watched.apply(of)), OPEN, WATCH);
+    }
+
+    private EventsTool(Page page, ChangesViewModel changes, MarkedKeys marked) {
         this.marked = marked;
         this.page = page;
         cluster = page.cluster();

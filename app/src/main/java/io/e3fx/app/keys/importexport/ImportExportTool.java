@@ -5,6 +5,7 @@ import io.e3fx.app.keys.undo.ChangesViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
@@ -19,6 +20,7 @@ import io.e3fx.keyspace.plan.Planner.Scope;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import java.util.List;
+import java.util.function.Function;
 
 /** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */
 public final class ImportExportTool implements Tool {
@@ -30,18 +32,22 @@ public final class ImportExportTool implements Tool {
     /** Compares a directory with another one. */
     public static final AppCommand COMPARE = new AppCommand("compareWith", AppCommand.Place.KEYS);
 
-    public static final List<AppCommand> COMMANDS = List.of(EXPORT, IMPORT, COMPARE);
-
     private final Page page;
     private final OperationCommands operations;
 
-    public ImportExportTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+    public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, TasksViewModel> tasks) {
+        return Feature.of(
+                (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of)), EXPORT, IMPORT, COMPARE);
+    }
+
+    private ImportExportTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
         operations = new OperationCommands(page, changes, tasks);
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
+        page.scope().add(operations::close);
         commands.on(EXPORT, this::export)
                 .on(IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
                 .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
@@ -53,7 +59,7 @@ public final class ImportExportTool implements Tool {
      * @param paths the keys and directories to restore; empty for the whole snapshot
      */
     public void restore(ShownCluster snapshot, List<Key> paths) {
-        ConnectionSettings here = page.cluster().session().access();
+        ConnectionSettings here = page.session().access();
         if (here.has(Trait.TEXT_PATHS)) {
             page.host().warn(page.text("restoreKeys.v2"));
         } else if (here.separator() != snapshot.session().access().separator()) {
@@ -82,7 +88,7 @@ public final class ImportExportTool implements Tool {
     }
 
     private ComparisonSide fileSide() {
-        ConnectionSettings access = page.cluster().session().access();
+        ConnectionSettings access = page.session().access();
         return new FileSide(
                 page.host().window(),
                 new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator()),
@@ -105,10 +111,5 @@ public final class ImportExportTool implements Tool {
                         planner,
                         (subject, plan) -> operations.run(new TaskLabel(activity, subject), plan, () -> {}))
                 .show();
-    }
-
-    @Override
-    public void close() {
-        operations.close();
     }
 }

@@ -98,7 +98,7 @@ final class WriteDialog extends RequestDialog {
         Nodes.show(response, false);
         VBox command = new VBox(line);
         command.getStyleClass().addAll("command", "write-line");
-        Nodes.show(dir, page.cluster().session().has(Trait.DIRECTORIES));
+        Nodes.show(dir, page.session().has(Trait.DIRECTORIES));
 
         content()
                 .getChildren()
@@ -180,7 +180,7 @@ final class WriteDialog extends RequestDialog {
         }
         return new WriteForm(
                 method.getValue(),
-                page.cluster().session().access().path(key.getText()),
+                page.session().access().path(key.getText()),
                 value.getText(),
                 ttl.getText(),
                 prevIndex.getText(),

@@ -63,6 +63,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
+        page.scope().add(this::close);
         if (page.cluster().session().isSnapshot()) {
             view.stopCountdown();
         }
@@ -125,8 +126,7 @@ public final class SearchTool implements SearchView.Actions, Tool {
         operations.changeTtl(keys, new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
     }
 
-    @Override
-    public void close() {
+    private void close() {
         view.close();
         operations.close();
     }

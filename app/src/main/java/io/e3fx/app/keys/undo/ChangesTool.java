@@ -4,11 +4,11 @@ import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.text.UndoableText;
 import io.e3fx.client.Bytes;
@@ -16,7 +16,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.Journal.Direction;
-import java.util.List;
+import java.util.function.Function;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
@@ -28,17 +28,18 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
 
     public static final AppCommand REDO = new AppCommand("redo", Icon.RESTART, "Shortcut+Y", AppCommand.Place.EDIT);
 
-    public static final List<AppCommand> COMMANDS = List.of(UNDO, REDO);
-
     private final Page page;
     private final TasksViewModel tasks;
     private final UndoCommands undo;
     private final CopyCommands copies;
     private final ChangesView changesView;
     private final TasksView tasksView;
-    private final Subscriptions subscriptions = new Subscriptions();
 
-    public ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
+    public static <M> Feature<M> feature(Function<M, ChangesViewModel> changes, Function<M, TasksViewModel> tasks) {
+        return Feature.live((page, of) -> new ChangesTool(page, changes.apply(of), tasks.apply(of)), UNDO, REDO);
+    }
+
+    private ChangesTool(Page page, ChangesViewModel changes, TasksViewModel tasks) {
         this.page = page;
         this.tasks = tasks;
         undo = new UndoCommands(page, changes);
@@ -51,20 +52,18 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
+        page.scope().add(changesView::close);
+        page.scope().add(tasksView::close);
         commands.on(UNDO, () -> undoOrRedoInFocus(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoInFocus(Direction.REDO, panes));
         panes.add("changes", page.text("changes.title"), Icon.HISTORY, changesView);
         StringProperty title = panes.add("tasks", page.text("tasks.title"), Icon.CHECK, tasksView);
-        subscriptions.add(tasks.runningCountProperty()
-                .subscribe(count -> title.set(
-                        count.intValue() == 0 ? page.text("tasks.title") : page.text("tasks.title.running", count))));
-    }
-
-    @Override
-    public void close() {
-        subscriptions.close();
-        changesView.close();
-        tasksView.close();
+        page.scope()
+                .add(tasks.runningCountProperty()
+                        .subscribe(count -> title.set(
+                                count.intValue() == 0
+                                        ? page.text("tasks.title")
+                                        : page.text("tasks.title.running", count))));
     }
 
     @Override

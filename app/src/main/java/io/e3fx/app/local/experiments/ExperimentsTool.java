@@ -1,9 +1,12 @@
 package io.e3fx.app.local.experiments;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.cluster.timeline.TimelineChart;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel.Phase;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
@@ -11,12 +14,9 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.experiment.Experiment;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -35,42 +35,32 @@ public final class ExperimentsTool implements Tool {
     /** Cancels the running experiment. */
     public static final AppCommand CANCEL = new AppCommand("cancelExperiment", AppCommand.Place.CLUSTER);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN, CANCEL);
-
     private final Page page;
-    private final Optional<ExperimentsViewModel> model;
+    private final ExperimentsViewModel experiments;
     private final ExperimentTexts texts;
-    private final Supplier<Node> lanes;
+    private final Node lanes;
 
-    /**
-     * Creates the tool.
-     *
-     * @param model empty unless the cluster is local
-     * @param problems describes a command that failed in the cluster's owner process
-     * @param lanes creates the timeline that is shown with the observations
-     */
-    public ExperimentsTool(
-            Page page,
-            Optional<ExperimentsViewModel> model,
-            Function<ClusterException, String> problems,
-            Supplier<Node> lanes) {
+    public static <M> Feature<M> feature(
+            Function<M, Optional<ExperimentsViewModel>> experiments, Function<M, TimelineViewModel> timeline) {
+        return Feature.optional(
+                (page, of) -> experiments.apply(of).map(model -> new ExperimentsTool(page, model, timeline.apply(of))),
+                OPEN,
+                CANCEL);
+    }
+
+    private ExperimentsTool(Page page, ExperimentsViewModel experiments, TimelineViewModel timeline) {
         this.page = page;
-        this.model = model;
-        this.texts = new ExperimentTexts(page.context().texts(), problems);
-        this.lanes = lanes;
+        this.experiments = experiments;
+        this.texts = new ExperimentTexts(page.context().texts(), experiments.problems());
+        this.lanes = TimelineChart.lanes(timeline, page.context().texts());
     }
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        if (model.isEmpty()) {
 
-            return;
-        }
-        ExperimentsViewModel experiments = model.get();
-        ExperimentsView view =
-                new ExperimentsView(experiments, texts, () -> start(experiments), lanes.get(), page.scope());
+        ExperimentsView view = new ExperimentsView(experiments, texts, this::start, lanes, page.scope());
         panes.addClusterSection(ID, texts.get("title"), view);
-        panes.addBanner(banner(experiments, view, () -> panes.open(ID)));
+        panes.addBanner(banner(view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));
         commands.offer(() -> Stream.of(Experiment.values())
                 .map(experiment -> new PaletteAction(texts.get("title"), texts.name(experiment), () -> {
@@ -85,7 +75,7 @@ public final class ExperimentsTool implements Tool {
         });
     }
 
-    private Banner banner(ExperimentsViewModel experiments, Node view, Runnable open) {
+    private Banner banner(Node view, Runnable open) {
         Banner banner = new Banner();
         banner.setId("experiment-banner");
         Button show = Nodes.button(Icon.CLUSTER, texts.get("show"), open, Styles.SMALL);
@@ -111,7 +101,7 @@ public final class ExperimentsTool implements Tool {
         return banner;
     }
 
-    private void start(ExperimentsViewModel experiments) {
+    private void start() {
         if (!page.safeguard().mayWrite()) {
             return;
         }

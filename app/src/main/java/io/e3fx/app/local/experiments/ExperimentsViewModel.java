@@ -2,12 +2,14 @@ package io.e3fx.app.local.experiments;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -26,6 +28,7 @@ public final class ExperimentsViewModel {
 
     private final KnownCluster cluster;
     private final Background background;
+    private final Function<ClusterException, String> problems;
     private final ObjectProperty<Experiment> selected = new SimpleObjectProperty<>(Experiment.KILL_LEADER);
     private final ObjectProperty<Duration> hold = new SimpleObjectProperty<>(Experiment.DEFAULT_HOLD);
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
@@ -33,9 +36,15 @@ public final class ExperimentsViewModel {
     private Optional<ExperimentRun> run = Optional.empty();
 
     /** Creates the model for the cluster in the given folder, whichever process owns it. */
-    public ExperimentsViewModel(Path folder, Background background) {
+    public ExperimentsViewModel(Path folder, Background background, Function<ClusterException, String> problems) {
+        this.problems = problems;
         this.cluster = new KnownCluster(folder);
         this.background = background;
+    }
+
+    /** Describes a command that failed in the owner process. */
+    Function<ClusterException, String> problems() {
+        return problems;
     }
 
     /** The experiment that is shown. It does not change while an experiment is running. */

@@ -4,12 +4,13 @@ import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.icons.Icon;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The logs section of a local cluster's Cluster page. Confined to the FX thread. */
 public final class LogsTool implements Tool {
@@ -19,12 +20,14 @@ public final class LogsTool implements Tool {
     /** Opens the pane. */
     public static final AppCommand OPEN = new AppCommand(ID, Icon.TERMINAL, AppCommand.Place.CLUSTER);
 
-    public static final List<AppCommand> COMMANDS = List.of(OPEN);
-
     private final Page page;
     private final MembersViewModel members;
 
-    public LogsTool(Page page, MembersViewModel members) {
+    public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
+        return Feature.live((page, of) -> new LogsTool(page, members.apply(of)), OPEN);
+    }
+
+    private LogsTool(Page page, MembersViewModel members) {
         this.page = page;
         this.members = members;
     }

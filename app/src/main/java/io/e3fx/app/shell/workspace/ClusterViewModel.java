@@ -4,7 +4,6 @@ import io.e3fx.app.cluster.health.HealthViewModel;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
-import io.e3fx.app.console.RequestsViewModel;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tabs.KeyTabsViewModel;
 import io.e3fx.app.keys.tabs.TabsSync;
@@ -64,7 +63,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final MembersViewModel members;
     private final TimelineViewModel timeline;
     private final HealthViewModel health;
-    private final RequestsViewModel requests;
+    private final List<Consumer<List<LoggedRequest>>> requestListeners = new ArrayList<>();
     private final InstantSource leaseClock;
 
     private final List<Consumer<? super List<WatchUpdate>>> listeners = new ArrayList<>();
@@ -82,11 +81,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         this.timeline = timeline;
         this.memberActions = memberActions;
         members = new MembersViewModel(memberActions);
-        requests = new RequestsViewModel(this::memberName);
+
         FxMailbox mailbox = context.background().mailbox();
         FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, this::acceptWatchUpdates);
         FxBatch<ObservedCluster> views = new FxBatch<>(mailbox, members::accept);
-        FxBatch<LoggedRequest> sent = new FxBatch<>(mailbox, requests::accept);
+        FxBatch<LoggedRequest> sent =
+                new FxBatch<>(mailbox, batch -> requestListeners.forEach(listener -> listener.accept(batch)));
         session = opener.open(updates::add, views::add, sent::add);
         background = context.background();
         guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
@@ -213,9 +213,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return status.getReadOnlyProperty();
     }
 
-    /** The request log. */
-    public RequestsViewModel requests() {
-        return requests;
+    @Override
+    public void onRequests(Consumer<List<LoggedRequest>> listener) {
+        requestListeners.add(listener);
     }
 
     /** The clock that schedules lease polls. It is fixed for a snapshot, so each lease is read only once. */
@@ -252,7 +252,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         background.scheduler().start("session-close", session::close);
     }
 
-    /** The name of the member at this endpoint, or its host and port if the name is unknown. */
+    @Override
     public String memberName(Endpoint endpoint) {
         return members.clusterProperty()
                 .get()

@@ -287,7 +287,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         detailsView.close();
         membersView.close();
         operations.close();
-        tools.forEach(Tool::close);
+
         cluster.close();
     }
 

@@ -1,0 +1,29 @@
+package io.e3fx.app.page;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * What the shell knows of a feature. Menus exist before any page does, so the commands are declared here.
+ *
+ * @param <M> the owner of the models that several features share
+ * @param tool creates the feature's part of a page, if it has one there
+ */
+public record Feature<M>(List<AppCommand> commands, BiFunction<Page, M, Optional<Tool>> tool) {
+
+    public static <M> Feature<M> of(BiFunction<Page, M, Tool> tool, AppCommand... commands) {
+        return optional(tool.andThen(Optional::of), commands);
+    }
+
+    /** A feature that a snapshot does not have. */
+    public static <M> Feature<M> live(BiFunction<Page, M, Tool> tool, AppCommand... commands) {
+        return optional(
+                (page, of) -> page.session().isSnapshot() ? Optional.empty() : Optional.of(tool.apply(page, of)),
+                commands);
+    }
+
+    public static <M> Feature<M> optional(BiFunction<Page, M, Optional<Tool>> tool, AppCommand... commands) {
+        return new Feature<>(List.of(commands), tool);
+    }
+}

@@ -70,7 +70,7 @@ class ClientOptionsTest {
     }
 
     @Test
-    void notifiesListenerOfEachAttemptsOutcome() throws Exception {
+    void reportsOutcomeOfEachAttemptToListener() throws Exception {
         List<Exchange> ended = new CopyOnWriteArrayList<>();
         RequestListener listener = new RequestListener() {
             @Override

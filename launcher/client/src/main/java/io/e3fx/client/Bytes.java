@@ -90,7 +90,7 @@ public final class Bytes implements Comparable<Bytes> {
         return prefix.size() <= size() && Arrays.equals(bytes, 0, prefix.size(), prefix.bytes, 0, prefix.size());
     }
 
-    /** The bytes from an offset, inclusive, to another, exclusive. */
+    /** Returns the bytes between {@code from} (inclusive) and {@code to} (exclusive). */
     public Bytes slice(int from, int to) {
         return from == 0 && to == size() ? this : new Bytes(Arrays.copyOfRange(bytes, from, to));
     }
@@ -101,7 +101,7 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(both);
     }
 
-    /** The first offset of an ASCII character from {@code from} on, or -1. */
+    /** Returns the first offset of the ASCII character at or after {@code from}, or -1 if there is none. */
     public int indexOf(char ascii, int from) {
         for (int i = from; i < bytes.length; i++) {
             if (bytes[i] == ascii) {

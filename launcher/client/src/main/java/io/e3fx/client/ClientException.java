@@ -1,6 +1,6 @@
 package io.e3fx.client;
 
-/** A failure that this program has detected, as opposed to one that a request has returned. */
+/** A failure detected by the client itself rather than reported by the server. */
 public sealed class ClientException extends EtcdException permits TooLargeException, RolledBackException {
     private static final long serialVersionUID = 1L;
 

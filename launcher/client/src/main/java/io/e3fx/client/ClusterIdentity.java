@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ClusterIdentity {
 
     /**
-     * How long a member stays verified after a response. Too short for another server to take over the port, but long
-     * enough that consecutive writes need no extra check.
+     * How long a member stays verified after a response. This is too short for another server to take over the member's
+     * port, but long enough that consecutive writes need no extra check.
      */
     static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
 
@@ -58,7 +58,7 @@ public final class ClusterIdentity {
         return newestIndex;
     }
 
-    /** Notes the index of a watch event, which may be newer than that of every response so far. */
+    /** Records the index of a watch event, which may be higher than any index seen in a response so far. */
     public synchronized void committed(long index) {
         newestIndex = Math.max(newestIndex, index);
     }

@@ -38,12 +38,15 @@ public record EtcdError(
         return errorCode.equals(OptionalInt.of(code));
     }
 
-    /** Whether a v3 request had no user, or one whose login was rejected. */
+    /** Whether a v3 request failed because it had no user or because the login was rejected. */
     public boolean needsLogin() {
         return message.contains(AUTHENTICATION_FAILED) || message.contains("user name is empty");
     }
 
-    /** The format of etcdctl, {@code 100: Key not found (/foo) [7]}; without a code, only the message. */
+    /**
+     * Formats the error as etcdctl does: {@code 100: Key not found (/foo) [7]}. Returns only the message if there is no
+     * error code.
+     */
     @Override
     public String toString() {
         return errorCode.isEmpty()

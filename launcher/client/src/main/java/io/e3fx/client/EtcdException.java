@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed request, from the transport to the view-model. Failures with the same reason and details are equal, so that a poll
- * that keeps failing does not count as a change.
+ * The failure of a request. Every layer, from the transport to the view-model, uses this type. Failures with the same
+ * reason and details are equal, so that a poll that keeps failing does not count as a change.
  */
 @SuppressWarnings("ThrowableEqualsHashCode")
 public abstract sealed class EtcdException extends Exception
@@ -16,7 +16,10 @@ public abstract sealed class EtcdException extends Exception
                 ClientException {
     private static final long serialVersionUID = 1L;
 
-    /** Why a request failed. Except after {@link #OUTCOME_UNKNOWN} and {@link #NO_SPACE}, nothing was changed. */
+    /**
+     * Why a request failed. The request changed nothing, unless the reason is {@link #OUTCOME_UNKNOWN} or {@link
+     * #NO_SPACE}.
+     */
     public enum Reason {
         NOT_FOUND,
         /** The revision is no longer available, or a watch cannot resume from it. */
@@ -26,7 +29,10 @@ public abstract sealed class EtcdException extends Exception
         /** The client did not send a write, because the connection is read-only. */
         READ_ONLY,
         LEASE_NOT_FOUND,
-        /** The quota is exceeded. etcd applies the transaction that exceeds it, and returns this error anyway. */
+        /**
+         * The quota is exceeded. etcd returns this error even for the transaction that crossed the quota, although that
+         * transaction is applied.
+         */
         NO_SPACE,
         /** Any other error of the API. */
         REJECTED,
@@ -75,7 +81,10 @@ public abstract sealed class EtcdException extends Exception
         return this instanceof RejectedException rejected && rejected.error().needsLogin();
     }
 
-    /** Whether the password may be missing or wrong. An HTTP 401 with an error code also stands for a missing permission. */
+    /**
+     * Whether the password may be missing or wrong. This is uncertain for an HTTP 401 with an error code, which can
+     * also mean a missing permission.
+     */
     public final boolean mayNeedLogin() {
         return needsLogin()
                 || (is(Reason.PERMISSION_DENIED)

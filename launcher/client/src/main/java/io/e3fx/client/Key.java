@@ -4,16 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of an etcd key, and its place in the tree of prefixes. A directory is named like a key: {@code /a} holds the
- * keys that begin with {@code /a/}. The root holds all keys, with or without a leading separator. Immutable.
+ * The bytes of an etcd key, and its place in the tree of prefixes. A directory is named like a key: {@code /a} holds
+ * the keys that begin with {@code /a/}. The root holds all keys, with or without a leading separator. Immutable.
  *
  * @param bytes the exact key; empty for the root, since no key is empty
  * @param separator where the tree splits the key; one of {@link #SEPARATORS}
- * @param isOwn whether this is the key {@code /a} as it is listed inside the directory {@code /a}
+ * @param isOwn whether this is a directory's "own key": a key with the same name as a directory, which the tree lists
+ *     inside that directory
  */
 public record Key(Bytes bytes, char separator, boolean isOwn) implements Comparable<Key> {
 
-    /** The default separator, and the only one of the v2 API. */
+    /** The default separator. The v2 API supports no other. */
     public static final char SLASH = '/';
 
     /** The separators that a user may select, the default first. */
@@ -65,7 +66,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return isRoot() ? bytes : bytes.concat(Bytes.of(String.valueOf(separator)));
     }
 
-    /** The key that has the name of this directory, as a child of it. */
+    /** Returns this directory's own key: the key with the same name, which the tree lists inside the directory. */
     public Key own() {
         return new Key(bytes, separator, true);
     }
@@ -84,12 +85,15 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return above.reversed();
     }
 
-    /** The child of this directory with that name; in the root it gets a leading slash. */
+    /** Returns the child of this directory with the given name. A child of the root gets a leading slash. */
     public Key child(String name) {
         return of((isRoot() ? Bytes.of(ROOT_TEXT) : prefix()).concat(Bytes.of(name)), separator);
     }
 
-    /** Returns the direct child of the given ancestor that equals or contains this key. */
+    /**
+     * Returns the direct child of {@code directory} on the path to this key. The directory must be an ancestor of this
+     * key.
+     */
     public Key childOf(Key directory) {
         int end = bytes.indexOf(separator, directory.bytes.size() + 1);
         if (end >= 0) {
@@ -98,7 +102,7 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return isOwn && !bytes.equals(directory.bytes) ? parent() : this;
     }
 
-    /** Whether this is the directory itself or anything in it. */
+    /** Whether this key equals the given directory or lies below it. */
     public boolean isAtOrBelow(Key directory) {
         if (directory.isRoot() || equals(directory)) {
             return true;
@@ -161,7 +165,10 @@ public record Key(Bytes bytes, char separator, boolean isOwn) implements Compara
         return name.toString();
     }
 
-    /** The exact key for other programs, or {@link #toString} if a clipboard or a text field would change it. */
+    /**
+     * Returns the literal key, for use in other programs. Falls back to {@link #toString} if a clipboard or a text
+     * field would alter the literal key.
+     */
     public String text() {
         String text = bytes.text();
         return isRoot() || !bytes.isText() || text.chars().anyMatch(Character::isISOControl) ? toString() : text;

@@ -18,7 +18,7 @@ public final class OutcomeUnknownException extends EtcdException {
         this.error = Optional.empty();
     }
 
-    /** Creates an exception for a server error that leaves the outcome open. */
+    /** Creates an exception for a server error after which the write may or may not have been applied. */
     public OutcomeUnknownException(Endpoint endpoint, EtcdError error) {
         super(Reason.OUTCOME_UNKNOWN, endpoint + ": " + error);
         this.attempt = new Attempt(endpoint, Attempt.Kind.FAULT, error.toString(), OptionalInt.of(error.httpStatus()));

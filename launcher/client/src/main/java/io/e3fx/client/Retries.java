@@ -9,9 +9,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats requests while the cluster is unavailable, and resolves the unknown outcome of a write: it reads whether the write
- * was applied, and if not, sends it again. A request may be delayed, so "not applied yet" is never reported as a failure. The
- * guards let only one of two attempts succeed, and a rejected repetition is followed by another read. Immutable.
+ * Retries requests while the cluster is unavailable. Immutable.
+ *
+ * <p>If the outcome of a write is unknown, a read checks whether the write was applied; if not, the write is resent.
+ * The first attempt may merely be delayed, so "not applied yet" is never reported as a failure. The write's guards
+ * ensure that at most one attempt succeeds. If the retry is rejected, another read checks whether the first attempt was
+ * applied in the meantime.
  */
 public final class Retries {
 
@@ -23,7 +26,7 @@ public final class Retries {
 
     private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(3);
 
-    /** An election takes seconds, the restart of a member longer. */
+    /** Allows for an election, which takes seconds, and for a member restart, which takes longer. */
     private static final Duration TASK_TIMEOUT = Duration.ofSeconds(60);
 
     private static final long FIRST_PAUSE_MILLIS = 5;
@@ -41,17 +44,25 @@ public final class Retries {
         this.isCancelled = isCancelled;
     }
 
-    /** For a user who is waiting: fails at once if nothing was sent, and otherwise tries for a few seconds. */
+    /**
+     * Returns the policy for interactive requests, which fails at once if nothing was sent and otherwise retries for a
+     * few seconds.
+     */
     public static Retries brief(Scheduler scheduler) {
         return new Retries(scheduler, BRIEF_TIMEOUT, false, () -> false);
     }
 
-    /** For a background task: tries each request for a minute, or until the task is cancelled. */
+    /**
+     * Returns the policy for background tasks, which retries each request for a minute or until the task is cancelled.
+     */
     public static Retries forTask(Scheduler scheduler, BooleanSupplier isCancelled) {
         return new Retries(scheduler, TASK_TIMEOUT, true, isCancelled);
     }
 
-    /** The same timeout for reads that complete a write, which are repeated even if a user is waiting. */
+    /**
+     * Returns a policy with the same timeout that always waits for an unavailable cluster, even for interactive
+     * requests. Use it for the follow-up reads of a write.
+     */
     public Retries awaiting() {
         return new Retries(scheduler, timeout, true, isCancelled);
     }
@@ -61,7 +72,10 @@ public final class Retries {
         return awaitsCluster ? repeat(read, new Backoff()) : read.call();
     }
 
-    /** Sends a request that may be applied twice, or a read that completes a write. */
+    /**
+     * Sends a request and retries it while the cluster is unavailable. Use this for idempotent requests and for the
+     * follow-up reads of a write.
+     */
     public <T> T repeat(Call<T> request) throws EtcdException, InterruptedException {
         return repeat(request, new Backoff());
     }
@@ -138,7 +152,9 @@ public final class Retries {
                 || !unavailable.attempts().stream().allMatch(attempt -> attempt.kind() == Attempt.Kind.OTHER_CLUSTER);
     }
 
-    /** The pauses between the attempts of one request. The timeout begins with the first. Confined to one thread. */
+    /**
+     * The pauses between the attempts of one request. The timeout starts at the first pause. Confined to one thread.
+     */
     private final class Backoff {
         private long pauseMillis;
         private long startNanos;

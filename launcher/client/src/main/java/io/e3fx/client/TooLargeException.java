@@ -11,7 +11,7 @@ public final class TooLargeException extends ClientException {
         this.count = count;
     }
 
-    /** The number of entries read until then. */
+    /** The number of entries that were read before the read was abandoned. */
     public int count() {
         return count;
     }

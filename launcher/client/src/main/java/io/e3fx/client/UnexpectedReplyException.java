@@ -3,8 +3,8 @@ package io.e3fx.client;
 import io.e3fx.client.transport.Endpoint;
 
 /**
- * The response is not one of the etcd API: the server is not etcd, has v2 disabled (404), or does not accept the host
- * name (421). Nothing was changed.
+ * The response did not come from the etcd API: the server is not etcd, has v2 disabled (404), or does not accept the
+ * host name (421). Nothing was changed.
  */
 public final class UnexpectedReplyException extends EtcdException {
 

@@ -41,7 +41,7 @@ class KeyTest {
             .toList();
 
     @Test
-    void similarKeysLookDifferent() {
+    void displaysLookalikeKeysDistinctly() {
         assertThat(Stream.of("foo", "/foo", "foo ", "foo\r", "/foo ", "fo\u200bo", "é", "e\u0301")
                         .map(text -> Key.of(text).label()))
                 .containsExactly(

@@ -19,7 +19,7 @@ public record Rounds(int count, Duration time) {
         }
     }
 
-    /** Measures the clusters in turn, round by round; returns the medians of each. */
+    /** Measures the clusters in turn in each round, and returns the median result for each cluster. */
     public List<BenchResult> measure(List<MeasuredCluster> clusters, Load load, int connections)
             throws IOException, InterruptedException {
         List<Generator> generators = new ArrayList<>();

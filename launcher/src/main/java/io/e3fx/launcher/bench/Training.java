@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The requests from which a member's JVM records the profiles of its AOT cache.
+ * The training workload that a member runs while its JVM records profiles for the AOT cache.
  *
  * @param timePerLoad how long each kind of request is sent
  */
@@ -16,7 +16,7 @@ public record Training(Duration timePerLoad) {
     /**
      * Sends every kind of request to {@code member}, which is {@code leader} or one of its followers.
      *
-     * @throws IOException if a request fails or times out: the profiles would be those of error paths
+     * @throws IOException if a request fails or times out, because the JVM would then profile error paths
      */
     public void run(Endpoint member, Endpoint leader) throws IOException, InterruptedException {
         var v3 = new MeasuredV3(leader, Optional.of(member));

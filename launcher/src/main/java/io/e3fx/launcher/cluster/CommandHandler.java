@@ -158,8 +158,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     /**
-     * Starts members and completes their pending membership changes. Completing a change requires a quorum, so such a
-     * member comes last unless there is no quorum without it.
+     * Starts members and completes their pending membership changes. Completing a change requires a quorum, so a member
+     * with a pending change is started last, unless the quorum depends on it.
      */
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();

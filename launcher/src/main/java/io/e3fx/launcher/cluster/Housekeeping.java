@@ -53,7 +53,7 @@ final class Housekeeping implements AutoCloseable {
                 waiting.due(usableBytes(), System.nanoTime()).forEach(this::restart);
             }
         } catch (InterruptedException _) {
-            // Closed.
+            // close() interrupted this thread.
         }
     }
 

@@ -115,7 +115,8 @@ public final class KnownCluster {
                     : new ProcessState.Failed(
                             end.exitCode(), end.failureMessage().stream().toList());
         }
-        // No exit was recorded: the process exited with its owner, unless it should still be running.
+        // No exit was recorded. Whether the process crashed or simply exited with its owner depends on the cluster's
+        // ownership.
         return switch (ownership) {
             case OWNED, DETACHED ->
                 new ProcessState.Failed(OptionalInt.empty(), new NodeLog(member.logFile()).lastLines());
@@ -132,7 +133,7 @@ public final class KnownCluster {
      */
     public String execute(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
         if (command instanceof ClusterCommand.Lead(var member)) {
-            // Needs only the member's admin API, so it is not part of the owner's protocol.
+            // A leadership transfer needs only the member's admin API, so it is not sent to the owner.
             return CommandHandler.lead(readStatus().layout().member(member));
         }
         Optional<OwnerLink> owner = OwnerLink.find(files);
@@ -206,7 +207,7 @@ public final class KnownCluster {
         throw problem;
     }
 
-    /** The quota and alarms, according to the first member that responds in time, and whether the disk is full. */
+    /** Reads the quota and alarms from the first member that responds in time, and checks whether the disk is full. */
     public StorageStatus storage(ClusterStatus observed) throws InterruptedException {
         boolean isDiskFull = folder.toFile().getUsableSpace() < StorageStatus.FULL_DISK_BYTES
                 && folder.toFile().getTotalSpace() > 0;
@@ -222,10 +223,10 @@ public final class KnownCluster {
     }
 
     /**
-     * Stores the memory for the next start of a cluster that is not running.
+     * Stores the members' heap size for the next start of a stopped cluster.
      *
      * @param memory empty for the default
-     * @throws ClusterException when it does not exist, is running, or its file cannot be written
+     * @throws ClusterException if the cluster does not exist, is running, or its file cannot be written
      */
     public void setMemory(Optional<MemberMemory> memory) throws ClusterException, InterruptedException {
         try (FileChannel _ = ClusterOpening.lock(files)) {

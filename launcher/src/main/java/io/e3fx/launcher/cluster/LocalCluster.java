@@ -63,7 +63,7 @@ public final class LocalCluster implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean stopsEvenIfDetached;
 
-    // Guarded by members; layout may be read without the lock.
+    // Guarded by the lock on the members map. The layout field may be read without the lock.
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
     private ClusterRecord record;
     private volatile ClusterLayout layout;
@@ -77,7 +77,7 @@ public final class LocalCluster implements AutoCloseable {
         this.layout = ClusterLayout.of(folder, record);
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
-        // The one step that can fail comes first, while nothing else is open.
+        // Only this step can fail, so do it first, while there is nothing else to close.
         this.ownerPort = new OwnerPort(opening.files(), handler);
         this.client = new V2Client(layout.endpoints(), HEALTH_LIMITS);
         this.table = new ProcessTableFile(opening.files());
@@ -239,7 +239,10 @@ public final class LocalCluster implements AutoCloseable {
         member(member).start();
     }
 
-    /** A member that is being added or removed may have no process, and then counts as stopped. */
+    /**
+     * Returns the state of the member's process. A member that is being added or removed may have no process, and then
+     * counts as stopped.
+     */
     public ProcessState status(String member) {
         return all().stream()
                 .filter(process -> process.member().name().equals(member))
@@ -258,7 +261,7 @@ public final class LocalCluster implements AutoCloseable {
         return changes;
     }
 
-    /** Executes commands from this process, and those that arrive at the owner's port. */
+    /** Returns the handler that executes commands, both from this process and from the owner's port. */
     public ClusterCommand.Receiver commandReceiver() {
         return handler;
     }
@@ -329,7 +332,7 @@ public final class LocalCluster implements AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        // Comes first, so that no thread starts a member after it was stopped.
+        // Retire the processes first, so that no other thread can restart a member after it is stopped.
         all().forEach(NodeProcess::retire);
         handler.close();
         ownerPort.close();
@@ -365,9 +368,9 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Adds a member, or replaces the entry of one that has no process; does not start it.
+     * Adds a member without starting it, or replaces the entry of a member that has no process.
      *
-     * @throws ClusterException when it cannot be recorded, or the cluster is closed
+     * @throws ClusterException if the entry cannot be saved, or the cluster is closed
      */
     void put(ClusterRecord.Entry entry) throws ClusterException {
         synchronized (members) {
@@ -416,7 +419,7 @@ public final class LocalCluster implements AutoCloseable {
         try {
             new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::endpoints, this::leaderFound);
         } catch (InterruptedException _) {
-            // Closed.
+            // The cluster was closed.
         }
     }
 

@@ -52,14 +52,14 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits) {
     }
 
     /**
-     * Returns the keyspace, v2 or v3, that has auth disabled while the other has it enabled. Empty if there is none, or
-     * if the member does not respond.
+     * Returns the keyspace without auth if auth is enabled for only one of v2 and v3. Empty otherwise, or if the member
+     * does not respond.
      */
     public Optional<String> unprotectedKeyspace() throws InterruptedException {
         return poll(AdminClient::unprotectedKeyspace).flatMap(keyspace -> keyspace);
     }
 
-    /** Empty if the member does not respond. */
+    /** Reads the quota and alarms; empty if the member does not respond. */
     Optional<SpaceQuota> quota() throws InterruptedException {
         return poll(AdminClient::quota);
     }

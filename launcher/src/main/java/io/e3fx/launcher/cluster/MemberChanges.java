@@ -368,7 +368,7 @@ final class MemberChanges {
         return MemberList.serving(othersOf(name), cluster.client());
     }
 
-    /** The member list, reached through the other healthy members. */
+    /** Returns a member list that sends its requests to the healthy members other than the named one. */
     private MemberList others(String name) throws ClusterException, InterruptedException {
         List<MemberLayout> serving = serving(name);
         if (serving.isEmpty()) {

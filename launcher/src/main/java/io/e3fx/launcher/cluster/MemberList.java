@@ -23,7 +23,10 @@ import java.util.Optional;
  */
 record MemberList(List<MemberLayout> serving) {
 
-    /** etcd accepts a change once the members have been connected for 5 s. Allows twice that, plus one request. */
+    /**
+     * etcd accepts a change once the members have been connected for 5 s. The deadline is twice that time, plus the
+     * time for one request.
+     */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /** Several election timeouts of a local cluster. */

@@ -39,8 +39,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The AOT cache of members: linked classes, and which methods to compile early (docs/decisions.md). The JVM (25) ignores a
- * cache of another Java runtime, but does not notice a changed jar, so the file's name has a fingerprint of the jars.
+ * The AOT cache for member JVMs, which holds linked classes and the list of methods to compile early
+ * (docs/decisions.md). Java 25 ignores a cache that another runtime created, but does not detect a changed jar, so the
+ * file name includes a fingerprint of the jars.
  */
 public final class NodeCache {
     private static final String START = "node-";
@@ -153,7 +154,7 @@ public final class NodeCache {
         }
     }
 
-    /** Caches of earlier jars are never used again, and each takes about 60 MB. */
+    /** Deletes the caches of earlier jars, which are never used again and take about 60 MB each. */
     private static void deleteCaches(Path nodeLib) throws IOException {
         try (DirectoryStream<Path> caches = Files.newDirectoryStream(nodeLib, START + "*" + END)) {
             for (Path cache : caches) {
@@ -162,7 +163,10 @@ public final class NodeCache {
         }
     }
 
-    /** The first member records the profile. The others use only C1, to leave it more CPU. */
+    /**
+     * Starts the members. The first one records the profile; the others use only the C1 compiler, so that the first
+     * gets more CPU time.
+     */
     private void start(Path output) throws IOException {
         for (MemberLayout member : layout.members()) {
             ProcessBuilder builder = NodeCommand.of(runtime, layout, member).process();

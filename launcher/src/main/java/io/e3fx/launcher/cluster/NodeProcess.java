@@ -74,7 +74,9 @@ final class NodeProcess {
         return status;
     }
 
-    /** Returns whether the process is running but has not connected to a leader yet. False once retired. */
+    /**
+     * Returns whether the process is running but has not connected to a leader yet. Always false after {@link #retire}.
+     */
     synchronized boolean isStarting() {
         return status instanceof ProcessState.Starting && !retired;
     }
@@ -207,7 +209,7 @@ final class NodeProcess {
         try {
             guard = Optional.of(PauseGuard.over(pid, command.detachedMarker()));
         } catch (IOException _) {
-            // If this process is killed, the next owner kills the paused member.
+            // Continue without a guard. If this JVM is killed, the next owner kills the paused member.
         }
         setStatus(new ProcessState.Paused(pid));
         events.accept(new ClusterEvent.Paused(member.name()));

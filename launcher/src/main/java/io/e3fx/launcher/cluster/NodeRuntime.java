@@ -23,7 +23,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
     private static final String JARS = "node-*.jar";
 
-    /** An argument file of {@code java}, beside the jars. The start scripts use it too. */
+    /** The name of the {@code java} argument file in the jar directory. The start scripts use it too. */
     static final String JVM_OPTIONS = "jvm.options";
 
     /**

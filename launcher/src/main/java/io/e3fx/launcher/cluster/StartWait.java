@@ -21,7 +21,10 @@ record StartWait(List<NodeProcess> members, Supplier<Quorum> quorum, Consumer<Cl
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** How often members that are still starting are reported. Three members start sooner, even on a slow machine. */
+    /**
+     * How often to report members that are still starting. A normal three-member start takes less time than this, even
+     * on a slow machine.
+     */
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(20);
 
     StartWait {

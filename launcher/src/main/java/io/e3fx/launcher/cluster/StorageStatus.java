@@ -35,7 +35,7 @@ public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean 
         return problems;
     }
 
-    /** The finding about one of {@link #alarms}. */
+    /** Returns the description and remedy for one of the {@link #alarms}. */
     public MachineFinding alarm(String alarm) {
         String name = cluster.equals(ClusterName.DEFAULT) ? "" : " " + cluster;
         String disarm = "; then run 'etcdctl alarm disarm'.";

@@ -16,8 +16,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster on free ports, in a temporary home of its own. Closing it stops the members and deletes the home, also when
- * the thread is interrupted. Confined to one thread.
+ * A cluster on free ports, in its own temporary {@link ClusterHome}. Closing it stops the members and deletes that
+ * directory, even if the thread is interrupted. Confined to one thread.
  */
 public final class TemporaryCluster implements AutoCloseable {
 
@@ -33,16 +33,16 @@ public final class TemporaryCluster implements AutoCloseable {
         home = new ClusterHome(Files.createTempDirectory("e3fx-run-"));
     }
 
-    /** The home, in which this is the default cluster. */
+    /** Returns the temporary home, whose default cluster is this cluster. */
     public ClusterHome home() {
         return home;
     }
 
     /**
-     * Bootstraps the cluster, once, and returns when all members are ready.
+     * Bootstraps the cluster and waits until all members are ready. Call this only once.
      *
-     * @param spec its base port is ignored
-     * @throws ClusterException when a member does not start
+     * @param spec the cluster's settings; the base port is ignored
+     * @throws ClusterException if a member does not start
      */
     public ClusterLayout start(ClusterSpec spec, NodeRuntime runtime) throws ClusterException, InterruptedException {
         PortReservation reserved = PortReservation.take();
@@ -62,7 +62,7 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             opened.awaitReady(START_TIMEOUT);
         } catch (ClusterException e) {
-            // Its message refers to logs that are about to be deleted.
+            // Prefer the error from requireReady, because this exception refers to logs that are about to be deleted.
             requireReady(opened);
             throw e;
         }

@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The members before an experiment, and whether it is safe to run. Immutable.
+ * The state of the members before an experiment, which determines whether the experiment is safe to run. Immutable.
  *
  * @param names all members, in the cluster's order
- * @param statuses of the members that have just committed a write
+ * @param statuses the Raft status of each member that has just committed a write
  */
 record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
 
@@ -24,7 +24,7 @@ record Baseline(List<String> names, Map<String, RaftStatus> statuses) {
         statuses = Map.copyOf(statuses);
     }
 
-    /** Returns why the experiment must not run, if anything prevents it. The other methods assume that nothing does. */
+    /** Returns why the experiment must not run; empty if it may run. The other methods assume an empty result. */
     Optional<Rejected> blocker(Experiment experiment) {
         List<String> unresponsive =
                 names.stream().filter(name -> !statuses.containsKey(name)).toList();

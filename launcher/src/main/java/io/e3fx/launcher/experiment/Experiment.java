@@ -18,10 +18,13 @@ public enum Experiment {
     public static final Duration DEFAULT_HOLD = Duration.ofSeconds(10);
     public static final Duration MAX_HOLD = Duration.ofMinutes(30);
 
-    /** Added to each message of a slow follower; a round trip stays below the election timeout of local clusters. */
+    /**
+     * The delay added to each message of a slow follower. A round trip still stays below the election timeout of local
+     * clusters.
+     */
     public static final Duration DELAY = Duration.ofMillis(200);
 
-    /** Whether the hold time applies. A wiped member rejoins at once. */
+    /** Whether the fault is held for a given time. This is false for a wipe, because the member rejoins at once. */
     public boolean hasHold() {
         return this != WIPE_AND_REJOIN;
     }

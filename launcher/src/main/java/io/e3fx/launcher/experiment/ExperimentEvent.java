@@ -22,7 +22,7 @@ public sealed interface ExperimentEvent {
     /** An action begins. */
     record ActionStarted(Duration at, Action action, String member) implements ExperimentEvent {}
 
-    /** The fault stays in place for this much longer. */
+    /** Reports how much longer the fault stays in place. */
     record Holding(Duration at, Duration remaining) implements ExperimentEvent {}
 
     /** A measurement, and whether it matches the experiment's expectation. */

@@ -22,7 +22,10 @@ final class ExperimentLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Empty if an experiment is running on the cluster in this folder. */
+    /**
+     * Acquires the lock for the cluster in this directory. Returns empty if an experiment is already running on that
+     * cluster.
+     */
     static Optional<ExperimentLock> tryAcquire(Path folder) throws IOException {
         Path file = folder.toRealPath().resolve("experiment.lock");
         if (!HELD.add(file)) {

@@ -40,7 +40,10 @@ public final class ExperimentRun {
         this.progress = new Progress(listener);
     }
 
-    /** Runs the experiment, and returns after healing. Interruption cancels it, but does not cut the healing short. */
+    /**
+     * Runs the experiment, and returns once its faults are healed. Interruption cancels the experiment, but healing
+     * still completes.
+     */
     public Outcome run() {
         Thread.ofVirtual().name("experiment").start(task);
         boolean isInterrupted = false;
@@ -62,7 +65,10 @@ public final class ExperimentRun {
         }
     }
 
-    /** Makes the run heal and end as soon as possible. A wipe in progress completes first. Does not block. */
+    /**
+     * Asks the run to heal its faults and finish as soon as possible. A wipe in progress completes first. Does not
+     * block.
+     */
     public void cancel() {
         progress.cancel();
     }
@@ -103,7 +109,7 @@ public final class ExperimentRun {
         } catch (ClusterException | RuntimeException e) {
             outcome = new Outcome.Failed(e);
         }
-        // A procedure that returns has already tried to heal.
+        // If the procedure completed normally, it has already tried to heal its faults.
         if (!(outcome instanceof Outcome.Completed)) {
             var _ = injector.heal();
         }

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class Injector {
 
-    /** How long an unhealed fault outlasts the hold time; longer than the measurements take. */
+    /** How long after the hold time a fault expires if it is not healed. This is longer than the measurements take. */
     static final Duration GRACE = Duration.ofSeconds(30);
 
     /** Enough for a cold JVM to start and fetch a snapshot on a busy machine. */
@@ -38,7 +38,10 @@ final class Injector {
     private final Progress progress;
     private final Duration expiry;
 
-    /** Recorded before the command is sent, because a command that fails may still have taken effect. */
+    /**
+     * The injected faults by member. Each is recorded before its command is sent, because a command that fails may
+     * still have taken effect.
+     */
     private final Map<String, Fault> faults = new LinkedHashMap<>();
 
     private record Fault(Action action, Duration at) {}
@@ -123,7 +126,10 @@ final class Injector {
         }
     }
 
-    /** Both commands are idempotent. A start also completes a wipe that failed halfway. */
+    /**
+     * Reverts a fault with a start or heal command; both are idempotent. A start also completes a wipe that failed
+     * halfway.
+     */
     private boolean undo(String member, Fault fault) throws InterruptedException {
         try {
             var _ = cluster.execute(

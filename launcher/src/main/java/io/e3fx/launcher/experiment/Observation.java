@@ -5,10 +5,10 @@ import java.time.Duration;
 /** A measured fact. Immutable. */
 public sealed interface Observation {
 
-    /** The member leads in this term. */
+    /** The member is the leader in the given term. */
     record Leader(String member, long raftTerm) implements Observation {}
 
-    /** A new leader was first seen this long after the fault was requested. */
+    /** A new leader was elected. {@code after} is the time from requesting the fault to first seeing that leader. */
     record Elected(String member, long raftTerm, Duration after) implements Observation {}
 
     /** None of the members that were asked is the leader. */
@@ -28,17 +28,21 @@ public sealed interface Observation {
     record ReadsSkipped() implements Observation {}
 
     /**
-     * The writes sent throughout the experiment, one at a time.
+     * Statistics for the writes that were sent, one at a time, throughout the experiment.
      *
-     * @param failed rejected or timed out
-     * @param longestWait from sending a write until it or a later one was acknowledged, or else until the last one failed
+     * @param failed the number of writes that were rejected or timed out
+     * @param longestWait the longest time from sending a write to the next acknowledgement of any write, or to the last
+     *     failure if no acknowledgement followed
      */
     record Writes(long acknowledged, long failed, Duration longestWait) implements Observation {}
 
     /** The member's maximum observed lag behind the leader, in Raft entries. */
     record Lag(String member, long entries) implements Observation {}
 
-    /** The member had applied all committed entries this long after it was started, healed or wiped. */
+    /**
+     * The member has applied all committed entries. {@code after} is the time that this took since the member was
+     * started, healed or wiped.
+     */
     record CaughtUp(String member, Duration after) implements Observation {}
 
     /** The member joined again with this ID. */

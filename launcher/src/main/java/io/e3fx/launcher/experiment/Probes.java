@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Requests to single members, none of which changes a key or revision. All but reads use the members' admin tokens, so they work
- * while auth is enabled. Confined to one thread.
+ * Sends probe requests to individual members, without changing any key or revision. All requests except reads use the
+ * member's admin token, so they work while auth is enabled. Confined to one thread.
  */
 final class Probes implements AutoCloseable {
 
@@ -42,7 +42,10 @@ final class Probes implements AutoCloseable {
         this.limits = ClientLimits.defaults().withTimeouts(timeout, timeout);
     }
 
-    /** Whether the member committed and applied an empty entry, and so all earlier ones. */
+    /**
+     * Writes an empty Raft entry through the member. Returns true if the member applied it, which implies that it
+     * applied all earlier entries.
+     */
     boolean write(String member) throws InterruptedException {
         try {
             admin(member).barrier();
@@ -53,7 +56,7 @@ final class Probes implements AutoCloseable {
         }
     }
 
-    /** Empty if the member does not respond. */
+    /** Reads the member's Raft status; empty if the member does not respond. */
     Optional<RaftStatus> status(String member) throws InterruptedException {
         try {
             return Optional.of(admin(member).raft());

@@ -13,7 +13,10 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The steps and expectations of each experiment. The caller heals whatever an exception leaves behind. Confined to one thread. */
+/**
+ * The steps and expectations of each experiment. After an exception, the caller must heal any remaining faults.
+ * Confined to one thread.
+ */
 final class Procedure implements AutoCloseable {
 
     /** Less than {@link Injector#GRACE}, so that the fault is still in place. */
@@ -121,7 +124,7 @@ final class Procedure implements AutoCloseable {
         announceHold(start);
         OptionalLong maxLag = OptionalLong.empty();
         do {
-            // The leader first, so that the time between the two requests cannot count as lag.
+            // Query the leader first, so that entries committed between the two requests do not count as lag.
             Optional<RaftStatus> leader = quickProbes.status(before.leader());
             Optional<RaftStatus> follower = quickProbes.status(slow);
             if (leader.isPresent() && follower.isPresent()) {
@@ -153,7 +156,10 @@ final class Procedure implements AutoCloseable {
         return tally.writes().failed() == 0;
     }
 
-    /** Called before the fault is injected, while a permission error cannot be mistaken for an outage. */
+    /**
+     * Whether reads work without a login. Call this before injecting the fault, so that a permission error cannot be
+     * mistaken for an outage.
+     */
     private boolean canRead() throws InterruptedException {
         return slowProbes.request(before.leader(), Operation.SERIALIZABLE_READ).isPresent();
     }
@@ -232,7 +238,7 @@ final class Procedure implements AutoCloseable {
         return progress.since(start).compareTo(hold) < 0;
     }
 
-    /** Stopping the cluster cancels the experiment. */
+    /** Waits for the given time, and cancels the experiment if the cluster has been stopped. */
     private void pause(Duration time) throws CancelledException, InterruptedException {
         progress.pause(time);
         if (!injector.isClusterRunning()) {

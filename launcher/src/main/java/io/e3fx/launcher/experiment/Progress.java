@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The clock, listener and cancellation of one run. Only {@link #cancel} is for other threads. */
+/** The clock, listener and cancellation of one run. Only {@link #cancel} may be called from other threads. */
 final class Progress {
 
     /** Unwinds a cancelled experiment. Interruption is not used for that, because it would abort a wipe halfway. */

@@ -23,7 +23,7 @@ final class WriteLoop implements AutoCloseable {
         probes = new Probes(layout, Probes.SHORT_TIMEOUT);
     }
 
-    /** Starts writing through this member; returns when no write to another one is in flight. */
+    /** Directs further writes to the given member. Returns once no write to the previous member is in flight. */
     void via(String next) {
         lock.lock();
         try {
@@ -57,7 +57,7 @@ final class WriteLoop implements AutoCloseable {
                 Thread.sleep(INTERVAL);
             }
         } catch (InterruptedException _) {
-            // Closed.
+            // The loop was closed.
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /**
  * The results of consecutive writes. Immutable.
  *
- * @param failingSinceNanos when the first of the current run of failed writes was sent
+ * @param failingSinceNanos the send time of the first write that failed since the last success
  */
 record WriteTally(Observation.Writes writes, OptionalLong failingSinceNanos) {
 

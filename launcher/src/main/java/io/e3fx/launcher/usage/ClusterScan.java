@@ -38,7 +38,10 @@ public final class ClusterScan {
 
     /** Is notified after each page, on the scanning thread. */
     public interface Progress {
-        /** {@code knownKeys} grows during the scan if the user may read several separate ranges. */
+        /**
+         * Reports the number of keys scanned. {@code knownKeys} grows during the scan if the user's permissions cover
+         * several separate ranges.
+         */
         void scanned(long keys, long knownKeys);
     }
 
@@ -97,7 +100,10 @@ public final class ClusterScan {
                 space);
     }
 
-    /** Some releases of etcd report the status only to root, and those before 3.4 omit the size in use. */
+    /**
+     * Reads the member's status, if available. Some etcd releases report it only to root, and releases before 3.4 omit
+     * the size in use.
+     */
     private Optional<Maintenance.Status> status(Endpoint member) throws EtcdException, InterruptedException {
         try {
             return Optional.of(client.maintenance().status(member))

@@ -15,7 +15,7 @@ public final class SnapshotUsage {
 
     private SnapshotUsage() {}
 
-    /** The usage of a prefix; its {@link Space} is always that of the whole file. */
+    /** Returns the usage of a prefix. The result's {@link Space} always describes the whole file. */
     public static Usage of(SnapshotIndex index, Bytes prefix, char separator) throws InterruptedException {
         long revision = index.file().info().revision();
         // The sort is stable, so each key's newest row comes last.

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a database is divided, and its quota.
+ * The breakdown of a database's size, and its quota.
  *
  * @param databaseBytes the size that counts against the quota
  * @param quotaBytes absent if unknown; {@link Long#MAX_VALUE} if disabled
@@ -30,7 +30,7 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
         UNSCANNED,
         /** The space that defragmentation would release. */
         FREE,
-        /** The rest of a snapshot. */
+        /** The part of a snapshot that is neither live data nor history. */
         FREE_AND_OVERHEAD;
 
         /** Returns whether the size is derived from the member's status, which is not tied to the scanned revision. */
@@ -55,7 +55,10 @@ public record Space(long databaseBytes, List<Part> parts, OptionalLong quotaByte
                 OptionalLong.empty());
     }
 
-    /** etcd updates its sizes when it commits a batch, so they can lag behind the live data. */
+    /**
+     * Builds the breakdown from a member's reported sizes. They can lag behind the live data, because etcd updates them
+     * only when it commits a batch.
+     */
     static Space ofMember(long databaseBytes, long inUseBytes, long liveBytes, boolean isWhole, OptionalLong quota) {
         return new Space(
                 databaseBytes,

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What fills a database at one revision.
+ * The space usage of a database at one revision.
  *
  * @param root the prefix that was read
- * @param largest existing keys by the size of their current version
- * @param mostRewritten existing keys that were written more than once, by version
- * @param member whose database {@code space} describes; absent for a snapshot
- * @param isRestricted whether the user may read only a part of the prefix, which is all that is counted
+ * @param largest existing keys, ranked by the size of their current version
+ * @param mostRewritten existing keys that were written more than once, ranked by version
+ * @param member the member whose database {@code space} describes; absent for a snapshot
+ * @param isRestricted whether the user may read only part of the prefix; only that part is counted
  * @param space absent if the member does not report it to this user
  */
 public record Usage(

@@ -12,8 +12,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up keys by prefix in bounded memory. Keys arrive in key order, so a prefix is complete when the first key outside it
- * arrives. Only then can it be dropped, the smallest first; the figures of all that remain are exact. Confined to one thread.
+ * Sums key sizes by prefix in bounded memory. Keys arrive in order, so a prefix is complete when the first key outside
+ * it arrives. To save memory, the smallest complete prefixes are dropped; the totals of the remaining prefixes stay
+ * exact. Confined to one thread.
  */
 final class UsageTally {
     static final int MAX_NODES = 10_000;
@@ -21,7 +22,10 @@ final class UsageTally {
     static final int MAX_DEPTH = 32;
     static final int MAX_NAME_BYTES = 1_024;
 
-    /** A parent is never smaller than its child and is completed later, so the first node has no children. */
+    /**
+     * Orders nodes by size, then by completion. The first node is always a leaf, because a parent is at least as large
+     * as its children and is completed after them.
+     */
     private static final Comparator<Node> SMALLEST_FIRST = Comparator.<Node>comparingLong(
                     node -> node.bytes + node.historyBytes)
             .thenComparingLong(node -> node.sequence);
@@ -76,7 +80,7 @@ final class UsageTally {
     }
 
     /**
-     * Counts a key that has the prefix and is greater than all before it.
+     * Counts a key, which must start with the root prefix and sort after all keys added so far.
      *
      * @param version 0 for a deleted key, which has only history
      */

@@ -69,7 +69,7 @@ class AdminClientTest {
     }
 
     @Test
-    void reportsMembersErrorIfFaultInjectionIsDisabled() throws Exception {
+    void reportsServerErrorIfFaultInjectionIsDisabled() throws Exception {
         String message = "this member was started without --fault-injection";
         try (FakeMember member = FakeMember.json(409, "{\"message\":\"" + message + "\"}");
                 AdminClient admin = admin(member)) {

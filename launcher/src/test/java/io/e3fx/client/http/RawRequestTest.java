@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RawRequestTest {
 
     @Test
-    void renewingALeaseIsAWrite() {
+    void treatsLeaseRenewalAsWrite() {
         assertThat(RawRequest.of("POST", "/v3/lease/keepalive").isRead()).isFalse();
         assertThat(RawRequest.of("POST", "/v3/lease/timetolive").isRead()).isTrue();
     }
@@ -62,7 +62,7 @@ class RawRequestTest {
     }
 
     @Test
-    void doesNotRetryWriteWithoutResponse() throws Exception {
+    void doesNotRetryWriteAfterLostResponse() throws Exception {
         try (FakeMember cut = new FakeMember((_, _) -> FakeMember.Script.cut());
                 FakeMember other = FakeMember.json(200, "{}");
                 V2Client client = Clients.client(cut.endpoint(), other.endpoint())) {

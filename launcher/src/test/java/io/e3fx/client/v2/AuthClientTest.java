@@ -120,7 +120,7 @@ class AuthClientTest {
     }
 
     @Test
-    void rejectionCarriesMembersMessage() throws Exception {
+    void rejectionIncludesServerMessage() throws Exception {
         try (FakeMember member = FakeMember.json(404, "{\"message\":\"auth: User x does not exist.\"}");
                 V2Client client = Clients.client(member.endpoint())) {
             assertThatThrownBy(() -> client.auth().user("x"))

@@ -298,7 +298,7 @@ class V2ClientTest {
     }
 
     @Test
-    void writeWithoutQuorumHasUnknownOutcomeWithMembersMessage() throws Exception {
+    void writeWithoutQuorumReportsUnknownOutcomeAndServerMessage() throws Exception {
         String error = "{\"errorCode\":300,\"message\":\"Raft Internal Error\","
                 + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n";
         try (FakeMember leaderless = FakeMember.json(500, error);

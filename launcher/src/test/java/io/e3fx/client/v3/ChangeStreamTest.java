@@ -37,7 +37,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A resumed watch on a scripted member, which responds to every progress request at once, as etcd did before 3.5.13. */
+/**
+ * Tests resumed watches against a scripted member that responds to every progress request at once, as etcd did before
+ * 3.5.13.
+ */
 @Timeout(60)
 class ChangeStreamTest {
 
@@ -168,7 +171,7 @@ class ChangeStreamTest {
         }
     }
 
-    /** Serves the check for empty directories, during which events are held back. */
+    /** Responds to the client's check for empty directories. The client holds back events during that check. */
     private final class EmptyStore extends KVGrpc.KVImplBase {
         @Override
         public void range(RangeRequest request, StreamObserver<RangeResponse> response) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the client may expect of a cluster. It runs on the test kit, our members and real etcd, so that tests on the kit can be
- * trusted. All tests share one cluster of three members.
+ * Contract tests for the behaviour that the client expects of a cluster. They run on the test kit, on e3fx members and
+ * on real etcd, which shows that the kit behaves like a real cluster. All tests share one three-member cluster.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

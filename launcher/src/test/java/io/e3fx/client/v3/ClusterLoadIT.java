@@ -52,7 +52,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The requests that listings and watches cost, on one member of each kind with a low {@code --max-txn-ops}. */
+/**
+ * Tests how many requests listings and watches send. Runs on one member of each server kind, with a low {@code
+ * --max-txn-ops}.
+ */
 @Timeout(120)
 class ClusterLoadIT {
 
@@ -264,7 +267,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void leasedPutsCostNoRequests(Kind kind) throws Exception {
+    void watchSendsNoExtraRequestsForLeasedPuts(Kind kind) throws Exception {
         connect(kind);
         try (WatchStream watch = client.follow(Key.of("/leased"), 0)) {
             requests.set(0);
@@ -281,7 +284,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void deletesInOneDirectoryCostNoRequestsUntilItMayBeEmpty(Kind kind) throws Exception {
+    void watchDoesNotRecountDirectoryUntilItMayBeEmpty(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(20, "/queue/jobs/%02d"::formatted);
         put(keys);
@@ -299,7 +302,7 @@ class ClusterLoadIT {
 
     @ParameterizedTest
     @EnumSource
-    void deletesThatEmptyManyDirectoriesShareRequests(Kind kind) throws Exception {
+    void watchBatchesChecksForEmptyDirectories(Kind kind) throws Exception {
         connect(kind);
         List<String> keys = names(100, "/locks/%02d/deep/owner"::formatted);
         put(keys);
@@ -368,7 +371,7 @@ class ClusterLoadIT {
         return IntStream.range(0, count).mapToObj(name).toList();
     }
 
-    /** Each key's value is its name. */
+    /** Puts the keys, using each key's name as its value. */
     private void put(List<String> keys) throws Exception {
         for (List<String> batch :
                 keys.stream().gather(Gatherers.windowFixed(MAX_TXN_OPS)).toList()) {
@@ -392,7 +395,7 @@ class ClusterLoadIT {
         return children;
     }
 
-    /** The events up to and including the next one for this key. */
+    /** Reads events up to and including the next event for the given key. */
     private static List<Event> until(WatchStream watch, String key) throws Exception {
         List<Event> events = new ArrayList<>();
         do {

@@ -31,7 +31,10 @@ import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** What the kit simulates instead of running Raft. These tests do not repair the cluster, so they run last. */
+/**
+ * Tests the consensus behaviour that the test kit simulates instead of running Raft. These tests leave the cluster
+ * degraded, so they run last.
+ */
 interface ConsensusContract extends ContractPart {
 
     Write PUT = Write.put(Key.of("/consensus/k"), Bytes.of("v"), Ttl.NONE);
@@ -105,7 +108,7 @@ interface ConsensusContract extends ContractPart {
         assertThat(localCount(v3, survivor)).isOne();
         assertThat(v2.get("/consensus/k").value().value()).contains(Bytes.of("v"));
         assertThat(v2.health().value()).isNotEqualTo(Health.HEALTHY);
-        // Concurrently, because each may take the server's request timeout.
+        // Send the requests concurrently, because each may block until the server's request timeout.
         try (ExecutorService threads = options().scheduler().executor("request")) {
             List<Callable<Object>> requests = List.of(v2::confirm, v3::confirm, () -> Writes.applied(v3, PUT));
             assertThat(threads.invokeAll(requests))

@@ -147,14 +147,14 @@ class KeyHistoryIT {
         Past past = past(client, "/batch", Scope.SUBTREE);
         assertThat(past.changes).hasSize(1_001);
         assertThat(past.coverage.isExhaustive()).isTrue();
-        // With the revision before them, these are exactly one batch.
+        // The watch starts one revision early, so this read fills exactly one batch.
         past = past(client, "/batch", Scope.SUBTREE, 1_000);
         assertThat(past.changes).hasSize(999);
         assertThat(past.coverage.isConfirmed()).isTrue();
     }
 
     @Test
-    void doesNotTreatSilenceAsConfirmation() throws Exception {
+    void confirmsEmptyHistoryOnlyWithProgressNotification() throws Exception {
         set("/elsewhere", "");
         Past past = past(client, "/quiet", Scope.SUBTREE);
         assertThat(past.changes).isEmpty();
@@ -353,7 +353,7 @@ class KeyHistoryIT {
                 options);
     }
 
-    /** Only counted on a real connection. */
+    /** Returns the bytes received from the server; always 0 on the test kit, which has no real connection. */
     private static long responseBytes() {
         return relay == null ? 0 : relay.responseBytes();
     }

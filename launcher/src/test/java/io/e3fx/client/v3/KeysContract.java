@@ -295,7 +295,7 @@ interface KeysContract extends ContractPart {
                 assertThat(watch.next().orElseThrow().prevNode()).contains(child);
             }
         }
-        // Before etcd 3.5.13, only a changed key count proves that events are due.
+        // Change the key count: before etcd 3.5.13, the client has no other way to know that it must wait for events.
         put(writer, "/large/last", "v");
         List<Event> history = new ArrayList<>();
         client.past(Key.of("/large"), Watch.Scope.SUBTREE, KeyHistory.DEFAULT_REVISIONS, history::add);

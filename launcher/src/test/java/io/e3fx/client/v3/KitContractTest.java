@@ -16,12 +16,14 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Also tests the client's paging, which needs many keys but no real server. */
+/**
+ * Runs the client contract on the test kit. Also tests the client's paging, which needs many keys but no real server.
+ */
 class KitContractTest extends ClientContract {
 
     private final TestKit kit = new TestKit();
 
-    /** Lets time pass whenever a test blocks, even without a timeout. */
+    /** Advances the virtual clock whenever a test blocks, even in a wait without a timeout. */
     @RegisterExtension
     final InvocationInterceptor inVirtualTime = new InvocationInterceptor() {
         @Override
@@ -74,7 +76,7 @@ class KitContractTest extends ClientContract {
         fill(connect(), "/paged", 3000, "v");
         List<String> requests = new ArrayList<>();
         assertThat(withValues(recording(requests), "/paged")).hasSize(3000);
-        // A limit that grows tenfold with each page overflows on the eleventh.
+        // If the limit grew tenfold with each page, it would overflow on the eleventh page.
         assertThat(requests)
                 .filteredOn(body -> body.contains("range_end"))
                 .hasSizeGreaterThan(10)

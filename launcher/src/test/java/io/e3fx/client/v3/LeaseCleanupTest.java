@@ -30,7 +30,10 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Revoking the lease of a put that was applied would delete the key. */
+/**
+ * Tests when the lease of a failed put is revoked. If the put was in fact applied, revoking its lease would delete the
+ * key.
+ */
 class LeaseCleanupTest {
 
     @ParameterizedTest

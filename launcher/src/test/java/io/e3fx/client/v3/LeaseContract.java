@@ -66,7 +66,7 @@ interface LeaseContract extends ContractPart {
     }
 
     @Test
-    default void keysOfALeaseRequireReadPermission() throws Exception {
+    default void listingLeaseKeysRequiresReadPermission() throws Exception {
         try (V3Client root = connect()) {
             Writes.applied(root, Write.put(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
             Writes.applied(root, Write.put(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
@@ -79,7 +79,7 @@ interface LeaseContract extends ContractPart {
                                 .keys())
                         .containsExactly(Key.of("/app/mine/a"));
                 if (!servers().isRealEtcd()) {
-                    // etcd 3.4.23 returns them to any user.
+                    // Skipped on real etcd, because 3.4.23 returns a lease's keys to any user.
                     assertRejected(() -> user.leases().read(others), Reason.PERMISSION_DENIED);
                 }
             }

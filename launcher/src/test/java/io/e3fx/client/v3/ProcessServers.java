@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Processes of real etcd or of our member, with the same flags. */
+/** A cluster of etcd or e3fx member processes. Both kinds are started with the same flags. */
 final class ProcessServers extends Servers {
 
     private final List<String> program;

@@ -32,7 +32,7 @@ abstract class Servers implements AutoCloseable {
 
     static final Credentials ROOT = new Credentials("root", "r");
 
-    /** Has the role {@code mine}, which may read and write the prefix {@code /app/mine/}. */
+    /** A user with the role {@code mine}, which may read and write the prefix {@code /app/mine/}. */
     static final Credentials ANNA = new Credentials("anna", "pass");
 
     private final ClientOptions options;
@@ -103,7 +103,7 @@ abstract class Servers implements AutoCloseable {
         return byId.get(leaders.iterator().next());
     }
 
-    /** Waits by the cluster's clock, and retries failed requests. */
+    /** Waits for the condition, measuring time with the cluster's clock and retrying failed requests. */
     void await(String what, Callable<Boolean> condition) throws Exception {
         Scheduler clock = options.scheduler();
         long start = clock.nanoTime();

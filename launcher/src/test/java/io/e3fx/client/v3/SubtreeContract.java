@@ -121,7 +121,7 @@ interface SubtreeContract extends ContractPart {
             nodes.add(directory);
         }
 
-        /** The names below a directory, with the directories that they imply. */
+        /** Returns the names of the keys below a directory, including the intermediate directories. */
         List<String> tree(Key top) {
             Set<Key> seen = new HashSet<>(top.ancestors());
             seen.add(top);

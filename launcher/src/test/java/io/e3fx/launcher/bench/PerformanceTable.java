@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The table of docs/performance.md whose figures are written by {@link TableBenchmark}. Its rows are listed by hand, and
- * a row's first cell names it.
+ * Updates the table in docs/performance.md with the results of {@link TableBenchmark}. Rows are added by hand and
+ * identified by their first cell.
  */
 final class PerformanceTable {
     private static final Path DOCUMENT = Path.of("..", "docs", "performance.md");

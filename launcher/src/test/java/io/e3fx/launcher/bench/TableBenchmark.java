@@ -134,7 +134,7 @@ class TableBenchmark {
             MeasuredCluster ours = MeasuredCluster.find(api, pair.ours.endpoints());
             MeasuredCluster etcd = MeasuredCluster.find(api, pair.etcd.endpoints());
             for (Row row : rows) {
-                // Another instance, so that the measurement grants leases of its own.
+                // Warm up with a separate instance, so that the measured run grants its own leases.
                 MeasuredCluster warming = MeasuredCluster.find(api, pair.ours.endpoints());
                 try (Generator load = warming.prepare(row.load, row.connections)) {
                     var _ = load.send(WARM_UP);

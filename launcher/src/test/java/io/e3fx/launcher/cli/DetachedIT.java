@@ -84,7 +84,7 @@ class DetachedIT {
     }
 
     @Test
-    void survivesForegroundUpAndExitsWhenDetachedMarkerIsDeleted() throws Exception {
+    void membersOutliveForegroundUpCommandAndExitWhenDetachedMarkerIsDeleted() throws Exception {
         Path output = home.resolve("joined.out");
         Process up = e3fx(output, "up");
         try {

@@ -104,7 +104,8 @@ class EtcdSnapshotIT {
         try (RealEtcdCluster etcd = RealEtcdCluster.start(home.resolve("second"), 1);
                 V3Client client = new V3Client(etcd.endpoints(), ROOT)) {
             assertThat(contents(client)).isEqualTo(expected);
-            // bbolt restores and serves a malformed tree, and panics only when it changes.
+            // Write to the restored database: bbolt can restore and read a malformed tree, and panics only when the
+            // tree is modified.
             writeAndCompact(client);
             etcdctl(etcd.endpoints().getFirst(), "--user=root:secret defrag");
             assertThat(range(client, revision)).isNotEmpty();
@@ -121,7 +122,7 @@ class EtcdSnapshotIT {
         assertThat(CommandRun.of(home, "du", "--file", data.toString()).err()).isEmpty();
         Files.copy(database, earlier);
         putAndStop(3);
-        // As if etcd had crashed before it committed them.
+        // Simulate a crash before etcd committed the latest writes to its database.
         Files.copy(earlier, database, StandardCopyOption.REPLACE_EXISTING);
 
         for (Path path : List.of(data, database)) {
@@ -142,12 +143,12 @@ class EtcdSnapshotIT {
             for (int i = 0; i < count; i++) {
                 etcdctl(etcd.endpoints().getFirst(), "put key value");
             }
-            // Commits the database.
+            // Defragmenting makes etcd commit pending writes to its database.
             etcdctl(etcd.endpoints().getFirst(), "defrag");
         }
     }
 
-    /** Enough data for a tree of three levels. */
+    /** Writes enough data for a three-level bbolt tree, and then compacts. */
     private void writeAndCompact(V3Client client) throws Exception {
         for (int i = 0; i < 120; i++) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();

@@ -89,7 +89,7 @@ class QuotaIT {
         return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
-    /** Only {@code up} needs a process of its own. */
+    /** Runs a command and checks its exit status. Only {@code up} needs a separate process. */
     private String run(int status, String... arguments) throws Exception {
         boolean isUp = arguments[0].equals("up");
         CommandRun run = isUp ? CommandProcess.run(home, arguments) : CommandRun.of(home, arguments);

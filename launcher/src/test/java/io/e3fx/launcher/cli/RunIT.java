@@ -20,12 +20,15 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code e3fx run} in a process of its own, and the other commands on its cluster. */
+/** Tests {@code e3fx run} as a separate process, and other commands against the temporary cluster that it starts. */
 @Timeout(300)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its commands are POSIX shell scripts")
 class RunIT {
 
-    /** Prints its variables, then exits with the status that it reads. */
+    /**
+     * A script that prints its e3fx and etcdctl variables, then exits with the status that it reads from standard
+     * input.
+     */
     private static final String SCRIPT = "env | grep -E '^(E3FX|ETCDCTL)_'; echo; read status; exit $status";
 
     private final List<Process> started = new ArrayList<>();
@@ -49,7 +52,7 @@ class RunIT {
     }
 
     @Test
-    void concurrentRunsHaveSeparateClustersAndReturnTheirCommandsStatus() throws Exception {
+    void concurrentRunsUseSeparateClustersAndPropagateExitStatus() throws Exception {
         Process one = start("-m", "1", "--", "sh", "-c", SCRIPT);
         Process three = start("sh", "-c", SCRIPT);
         Map<String, String> first = variables(one);
@@ -168,7 +171,7 @@ class RunIT {
     private void assertNothingIsLeft(List<ProcessHandle> children) throws Exception {
         assertThat(temporary).isEmptyDirectory();
         assertThat(folder.resolve("home")).doesNotExist();
-        // An orphan that has exited but was not reaped counts as alive, and has no command.
+        // Java reports a zombie process as alive, so check its command instead: a zombie has none.
         ClusterFixture.await(
                 "all processes have exited",
                 ClusterFixture.TIMEOUT,

@@ -188,7 +188,7 @@ class StartScriptTest {
         assertThat(ejected).exists();
     }
 
-    /** macOS has such a stub at {@code /usr/bin/java}. */
+    /** macOS has a stub at {@code /usr/bin/java} even if no JDK is installed. */
     @Test
     void doesNotMistakeJavaStubForJdk() throws Exception {
         Path stubs = Files.createDirectories(folder.resolve("usr/bin"));

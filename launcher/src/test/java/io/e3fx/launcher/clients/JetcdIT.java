@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** jetcd, etcd's own client for Java, with three members. */
+/** Runs jetcd, the official Java client for etcd, against three e3fx members. */
 @Timeout(300)
 @Tag("long")
 class JetcdIT {

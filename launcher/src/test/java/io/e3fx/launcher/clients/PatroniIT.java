@@ -77,7 +77,10 @@ class PatroniIT {
         });
     }
 
-    /** In an idle pair the expiry of the primary's lease is the last watch event, so the replica must get it at once. */
+    /**
+     * When Patroni is idle, no watch event follows the expiry of the primary's lease, so the expiry event must reach
+     * the replica at once.
+     */
     @Test
     void idlePairFailsOverWithV3Api() throws Exception {
         withPair("etcd3", deployment -> {
@@ -87,7 +90,9 @@ class PatroniIT {
         });
     }
 
-    /** Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each. */
+    /**
+     * Waits until no value has changed for several of Patroni's loops. The primary rewrites its status in each loop.
+     */
     private void awaitIdle(Deployment deployment) throws Exception {
         Map<List<ByteString>, Long> firstSeenNanos = new HashMap<>();
         ByteString zero = ByteString.copyFrom(new byte[1]);

@@ -64,7 +64,7 @@ class DiskSpaceWaitTest {
         }
     }
 
-    /** A quota does not show in the disk's free space. */
+    /** A member can exit repeatedly although the disk has free space, for example because of a disk quota. */
     @Test
     void backsOffAfterRepeatedExits() {
         List<Long> pauses = new ArrayList<>();

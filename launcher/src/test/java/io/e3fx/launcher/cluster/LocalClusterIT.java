@@ -204,7 +204,7 @@ class LocalClusterIT {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it cannot pause a process")
-    void becomesReadyWithoutSlowMemberAndDoesNotFailIt() throws Exception {
+    void slowMemberNeitherBlocksReadinessNorCountsAsFailed() throws Exception {
         startAll();
         cluster.stop();
         cluster.start();

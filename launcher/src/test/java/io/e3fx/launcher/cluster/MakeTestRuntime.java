@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A build step that prepares the directory from which integration tests start members: the packaged jars, JVM options for a
- * short life, and an AOT cache.
+ * A build step that prepares the directory from which integration tests start members: the packaged jars, JVM options
+ * for short-lived processes, and an AOT cache.
  */
 public final class MakeTestRuntime {
     /** With the shipped options, a member that lives for a few seconds spends half of its CPU time in the JIT compilers. */
@@ -63,7 +63,7 @@ public final class MakeTestRuntime {
         }
     }
 
-    /** Leaves an equal file untouched, because its time is part of the cache's name. */
+    /** Writes the options file only if its content differs, because its modification time affects the cache's name. */
     private static void writeOptions(Path from, Path to) throws IOException {
         String options = Files.readString(from) + SHORT_LIFE;
         if (Files.notExists(to) || !Files.readString(to).equals(options)) {

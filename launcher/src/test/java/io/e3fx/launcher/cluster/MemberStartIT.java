@@ -58,7 +58,7 @@ class MemberStartIT {
         cluster.put(joining);
         assertStartCompletesChange();
 
-        // Interrupted after it joined, so there is no quorum without it.
+        // The addition was interrupted after the member joined, so the quorum depends on that member.
         cluster.member("etcd2").stop(TIMEOUT);
         cluster.updateEntry(joining);
         assertStartCompletesChange();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real members respond over the JSON gateway as etcd 3.5.30 did when it was recorded. */
+/** Real e3fx members must reproduce the recorded JSON gateway responses of etcd 3.5.30. */
 @Tag("long")
 @Timeout(300)
 class GatewayRecordingsIT {
@@ -51,8 +51,8 @@ class GatewayRecordingsIT {
     }
 
     private Stream<DynamicTest> play(int size, Predicate<JsonValue> selected) throws Exception {
-        // etcd's default election timeout determines the minimum TTL (case lease-grant-short).
-        // Case http-cors sends that origin.
+        // The recording lease-grant-short needs etcd's default election timeout, which determines the minimum TTL. The
+        // recording http-cors sends the origin http://example.org.
         MemberProcesses members =
                 MemberProcesses.start(folder, size, "--election-timeout=1000", "--cors=*,http://example.org");
         GatewayPlayer player = new GatewayPlayer(members.clientUrls(), SLOW);

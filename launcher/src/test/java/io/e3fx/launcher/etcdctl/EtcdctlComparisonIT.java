@@ -77,7 +77,7 @@ class EtcdctlComparisonIT {
         assertThat(String.join("\n", differences)).isEmpty();
     }
 
-    /** For each pair, for each script, the outcome of each step. */
+    /** Returns the outcomes, indexed by pair, then by script, then by step. */
     private static List<List<List<ProgramOutcome>>> playAll(List<Script> scripts, List<Pair> pairs) throws Exception {
         try (ExecutorService players = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<List<List<ProgramOutcome>>>> played = new ArrayList<>();

@@ -52,7 +52,8 @@ public final class Relay implements AutoCloseable {
             return;
         }
         clientPorts.clear();
-        // Connections are accepted in order, so this one comes after all earlier ones.
+        // Connections are accepted in order, so once this probe is accepted, all earlier connections have been accepted
+        // too.
         try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port())) {
             ClusterFixture.await(
                     "the relay accepts", ClusterFixture.TIMEOUT, () -> clientPorts.contains(probe.getLocalPort()));

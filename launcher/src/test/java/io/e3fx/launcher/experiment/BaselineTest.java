@@ -61,7 +61,7 @@ class BaselineTest {
 
     @ParameterizedTest
     @CsvSource({"3, 2", "4, 2", "5, 3", "9, 5"})
-    void quorumIsLostByPartitioningTheFewestFollowers(int members, int partitioned) {
+    void partitionsFewestFollowersNeededToBreakQuorum(int members, int partitioned) {
         Baseline baseline =
                 healthy(IntStream.range(0, members).mapToObj(i -> "m" + i).toList());
 

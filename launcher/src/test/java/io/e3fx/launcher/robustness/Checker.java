@@ -41,9 +41,13 @@ import java.util.stream.LongStream;
 /**
  * Finds the violations in a history.
  *
- * <p>Linearizability needs no search, because each response names its place in the order: its revision. A history is linearizable
- * if every revision is the effect of exactly one request or lease expiry, every response equals the model's at its revision, and
- * no operation is placed before a revision that was seen before the operation started.
+ * <p>Checking linearizability needs no search, because each response's revision gives its position in the total order.
+ * A history is linearizable if:
+ * <ul>
+ * <li>every revision results from exactly one request or lease expiry;
+ * <li>every response equals the model's response at that revision; and
+ * <li>no operation is ordered before a revision that a client had seen when the operation started.
+ * </ul>
  */
 final class Checker {
     private static final long NEVER = Long.MAX_VALUE;
@@ -52,7 +56,7 @@ final class Checker {
     private final Model model;
     private final List<Violation> violations = new ArrayList<>();
 
-    /** When a client first saw this revision or a later one. */
+    /** For each revision, the time at which any client first saw that revision or a later one. */
     private final NavigableMap<Long, Long> seenNanos = new TreeMap<>();
 
     /** The revisions of acknowledged writes. */
@@ -146,7 +150,7 @@ final class Checker {
         }
     }
 
-    /** Whether the response claims a new revision. A transaction that writes has a put. */
+    /** Whether the response implies a new revision. In this workload, every transaction that writes contains a put. */
     private static boolean wrote(Request request, Response response) {
         return switch (request) {
             case Request.Put _ -> true;
@@ -161,7 +165,11 @@ final class Checker {
         return !(request instanceof Request.Range range && range.serializable());
     }
 
-    /** Any matching request will do: those that match the same revision are deletes of one key, and fit later revisions, too. */
+    /**
+     * Attributes each unacknowledged revision to a request with an unknown outcome, or to a lease expiry. Taking the
+     * first match is safe: requests that match the same revision are deletes of the same key, so they are
+     * interchangeable for later revisions too.
+     */
     private void checkUnacknowledgedRevisions() {
         List<Operation> unknown = new ArrayList<>(history.operations());
         unknown.removeIf(operation -> operation.outcome() != Failure.UNKNOWN);

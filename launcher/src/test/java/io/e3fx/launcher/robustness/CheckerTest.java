@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each test changes a valid history. Times are in seconds, and each call takes one. */
+/** Each test changes a valid history. Times are in seconds, and each call takes one second. */
 class CheckerTest {
     private static final long LEASE = 7;
     private static final long TTL = 10;
@@ -62,7 +62,7 @@ class CheckerTest {
     private final List<Long> remainingLeases = new ArrayList<>();
     private final List<Hash> hashes = new ArrayList<>();
 
-    /** A put, a transaction, and a lease with two keys whose expiry is seen at 41 s. */
+    /** Records a put, a transaction, and a lease with two keys. The lease's expiry is observed at 41 s. */
     @BeforeEach
     void recordValidHistory() {
         log.addAll(List.of(event(A2), event(A3), event(B3), event(X4), event(Y5), deleted(6, "x"), deleted(6, "y")));
@@ -168,7 +168,7 @@ class CheckerTest {
     }
 
     @Test
-    void unknownOutcomeDoesNotExplainEarlierReads() {
+    void writeWithUnknownOutcomeCannotAffectEarlierReads() {
         log.add(event(C7));
         call(50, READ, response(7, A3, B3, C7));
         call(60, put(C7), Failure.UNKNOWN);

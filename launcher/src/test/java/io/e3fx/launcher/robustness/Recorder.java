@@ -33,7 +33,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/** Sends requests to the member in a slot, each at most once, and records them. Thread-safe. */
+/**
+ * Sends requests to members, which are addressed by slot, and records the results. Never retries a request.
+ * Thread-safe.
+ */
 final class Recorder implements AutoCloseable {
     /** Short, so that a paused or partitioned member keeps getting new requests. */
     private static final long DEADLINE_SECONDS = 2;
@@ -98,7 +101,7 @@ final class Recorder implements AutoCloseable {
                 .reduce(Model.FIRST_REVISION, Math::max);
     }
 
-    /** Returns whether this revision is known to be compacted now. */
+    /** Requests a compaction, and returns whether the revision is now known to be compacted. */
     boolean compact(int slot, long revision) {
         compactions.add(revision);
         try {

@@ -7,13 +7,13 @@ sealed interface Request {
     long NO_LEASE = 0;
     long LATEST = 0;
 
-    /** Returns the previous entry. No two puts have the same value. */
+    /** A put that returns the previous entry. Every put has a unique value. */
     record Put(String key, String value, long lease) implements Request {}
 
-    /** Returns the previous entry. */
+    /** A delete that returns the previous entry. */
     record Delete(String key) implements Request {}
 
-    /** Reads the keys with a prefix, at a revision or the {@link #LATEST}. */
+    /** Reads the keys with a prefix at the given revision, which may be {@link #LATEST}. */
     record Range(String prefix, long revision, boolean serializable) implements Request {}
 
     /** Compares the mod revision of a key, which is 0 if the key does not exist. */

@@ -9,7 +9,7 @@ record Violation(Kind kind, String evidence) {
         LOST_WRITE,
         /** No request explains a revision: a write was invented, applied twice, applied in part or applied after a rejection. */
         UNEXPLAINED_REVISION,
-        /** A response differs from the model's at its revision. */
+        /** A response differs from the model's response at the same revision. */
         WRONG_RESPONSE,
         /** An operation is ordered before a revision that a client had seen when the operation started. */
         STALE,

@@ -30,7 +30,7 @@ final class Watcher {
     private Optional<Stream> current = Optional.empty();
     private long next = Model.FIRST_REVISION;
 
-    /** Does not connect yet. The supplier chooses the member of each stream. */
+    /** Creates a watcher without connecting. {@code slots} selects the member for each new stream. */
     Watcher(Recorder recorder, String prefix, IntSupplier slots) {
         this.recorder = recorder;
         this.prefix = prefix;

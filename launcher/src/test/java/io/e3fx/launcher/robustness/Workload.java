@@ -26,7 +26,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The clients: for each member two writers, a reader and a watcher; and lease holders and watchers that move between members. */
+/**
+ * The test's clients. Each member has two writers, a reader and a watcher. Additional lease holders and watchers move
+ * between members.
+ */
 final class Workload implements AutoCloseable {
     static final String ALL = "/";
 
@@ -35,7 +38,10 @@ final class Workload implements AutoCloseable {
     private static final int KEY_COUNT = 8;
     private static final long TTL_SECONDS = 2;
 
-    /** Members keep 1,000 entries before their snapshot, and delete only whole files of 256 KiB. */
+    /**
+     * Enough entries to trigger a log purge. Members retain 1,000 entries before their snapshot, and delete only whole
+     * 256 KiB segments.
+     */
     private static final int ENTRIES_UNTIL_PURGE = 1_200;
 
     private final Recorder recorder;
@@ -73,9 +79,9 @@ final class Workload implements AutoCloseable {
         await(count + " more puts succeed", TIMEOUT, () -> acknowledgedPuts.get() >= target);
     }
 
-    /** Makes the Raft log grow until the members delete the entries that they have now. */
+    /** Appends to the Raft log until the members have purged all entries that it currently contains. */
     void outgrowLog(int partitionedSlot) throws Exception {
-        // One client for each member, because a member puts concurrent requests into one entry.
+        // Use only one client per member, because a member batches concurrent requests into one entry.
         AtomicLong entries = new AtomicLong();
         List<Callable<Long>> padders = IntStream.range(0, SIZE)
                 .filter(slot -> slot != partitionedSlot)
@@ -127,7 +133,7 @@ final class Workload implements AutoCloseable {
             pause(100);
         }
         sampleMembers();
-        // These read the stored history, from the last compaction on.
+        // These new watchers replay each member's stored history since the last compaction.
         IntStream.range(0, SIZE).forEach(slot -> watchers.add(new Watcher(recorder, ALL, () -> slot)));
         long revision = recorder.highestRevision();
         for (Watcher watcher : watchers) {

@@ -62,7 +62,7 @@ class UsageTallyTest {
     }
 
     @Test
-    void countsVeryDeepKeyWithoutNodePerLevel() {
+    void limitsTreeDepthForDeeplyNestedKey() {
         tally.add(Bytes.of("a/".repeat(100_000)), 0, 1, 0);
 
         UsageNode root = tally.finish();

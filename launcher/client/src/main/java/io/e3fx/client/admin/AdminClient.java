@@ -82,12 +82,12 @@ public final class AdminClient implements AutoCloseable {
                 raft.texts("learners"));
     }
 
-    /** The keyspace, {@code v2} or {@code v3}, that has auth disabled while the other has it enabled. */
+    /** Returns the keyspace without auth ({@code v2} or {@code v3}) if auth is enabled for only one of the two. */
     public Optional<String> unprotectedKeyspace() throws EtcdException, InterruptedException {
         return execute(Request.get(PATH + "auth"), json -> json.get("unprotectedKeyspace", String.class));
     }
 
-    /** The size of the v3 store, its quota and the alarms, as this member has applied them. */
+    /** Returns the v3 store's size, quota and alarms from this member's local state. */
     public SpaceQuota quota() throws EtcdException, InterruptedException {
         return execute(
                 Request.get(PATH + "quota"),

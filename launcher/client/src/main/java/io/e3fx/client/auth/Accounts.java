@@ -21,7 +21,7 @@ public record Accounts(boolean isEnabled, Scope scope, List<User> users, List<Ro
         NONE
     }
 
-    /** Nothing was read yet. */
+    /** The placeholder that is used until the accounts have been read. */
     public static final Accounts UNKNOWN = new Accounts(false, Scope.NONE, List.of(), List.of());
 
     public Accounts {

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record Role(String name, List<Permission> permissions) {
 
-    /** The name of the superuser role, and of the user that must have it while authentication is enabled. */
+    /** The name of both the superuser and its role. The user must have the role while authentication is enabled. */
     public static final String ROOT = "root";
 
     public Role {

@@ -2,10 +2,10 @@ package io.e3fx.client.auth;
 
 import io.e3fx.client.Key;
 
-/** The keys for which the user's roles granted write permission when they were read. Immutable; sends no request. */
+/** A snapshot of the keys that the user's roles allow the user to write. Immutable; its methods send no requests. */
 public interface WritableKeys {
 
-    /** All keys; also stands for permissions that are not known. */
+    /** Allows all keys. Also used when the permissions are unknown. */
     WritableKeys ALL = new WritableKeys() {
         @Override
         public boolean contains(Key key) {

@@ -49,14 +49,20 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
         }
     }
 
-    /** The member that claims leadership in the highest term; the first of them if the terms are unknown. */
+    /**
+     * Returns the member that claims leadership in the highest term. If the terms are unknown, returns the first member
+     * that claims it.
+     */
     public static <T extends Claim> Optional<T> leader(List<T> members) {
         return members.stream()
                 .filter(Claim::isLeader)
                 .max(Comparator.comparingLong(member -> member.raftTerm().orElse(0)));
     }
 
-    /** Absent if no member of the cluster responds at the address. Reads no key. */
+    /**
+     * Requests a member's status without reading any key. Returns empty if no member of the cluster responds at the
+     * address.
+     */
     public Optional<Response> poll(Endpoint address) throws InterruptedException {
         try {
             Instant start = scheduler.instant();
@@ -79,7 +85,7 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
                 response.latency());
     }
 
-    /** Reports the address of the first leader and of each different one, until the thread is interrupted. */
+    /** Reports the leader's address initially and after each leader change, until the thread is interrupted. */
     public void watchLeader(Supplier<List<Endpoint>> members, Consumer<Endpoint> listener) throws InterruptedException {
         Optional<Endpoint> last = Optional.empty();
         while (true) {

@@ -70,7 +70,8 @@ public final class BodyStream extends InputStream implements BodySubscriber<Body
 
     @Override
     public void onSubscribe(Flow.Subscription given) {
-        // In this order, so that a concurrent close() either sees the subscription or is seen here.
+        // Set the subscription before reading the closed flag, so that either a concurrent close() sees the
+        // subscription or this code sees the flag.
         if (!subscription.compareAndSet(null, given) || closed) {
             given.cancel();
         } else {

@@ -18,7 +18,9 @@ import tools.jackson.core.json.JsonFactory;
 /** Parses one JSON document as a stream. Invalid UTF-8 becomes U+FFFD. Confined to one thread. */
 public final class JsonBody {
 
-    /** Reads a value whose first token is the parser's current one, and leaves the parser at its last. */
+    /**
+     * Reads one JSON value. The parser is at the value's first token on entry, and must be at its last token on return.
+     */
     @FunctionalInterface
     public interface Reader<T> {
         T read(JsonParser parser) throws IOException;
@@ -30,7 +32,7 @@ public final class JsonBody {
         void read(String name, JsonParser parser) throws IOException;
     }
 
-    // A key of the greatest length has about 2000 levels, each of them an object in an array.
+    // The longest possible key is about 2,000 directories deep, and each directory nests an object in an array.
     private static final int MAX_NESTING = 10_000;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()

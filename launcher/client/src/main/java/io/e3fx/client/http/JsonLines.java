@@ -56,7 +56,7 @@ public final class JsonLines<T> {
         }
     }
 
-    /** Whether no partial event has been received. */
+    /** Whether the stream is at an event boundary, with no partial event buffered. */
     public boolean isBetweenEvents() {
         return line.size() == 0;
     }

@@ -10,14 +10,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Joins loopback connections of an HTTP client to those of a {@link Tunnel}. Stateless. */
+/** Forwards an HTTP client's loopback connections through a {@link Tunnel}. Stateless. */
 public final class Relay {
 
     private Relay() {}
 
     /**
-     * Connects to a member, and returns a loopback address that accepts one connection to it. The address carries the
-     * member's host name, which TLS verifies.
+     * Connects to a member, and returns a loopback address that forwards a single connection to that member. The
+     * address carries the member's host name, which TLS verifies.
      */
     public static InetSocketAddress once(Tunnel tunnel, Endpoint member, Duration timeout) throws ConnectException {
         try {
@@ -60,7 +60,10 @@ public final class Relay {
         return new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     }
 
-    /** Copies in both directions until the member closes its side, which it does after the client has. */
+    /**
+     * Copies data in both directions until the member closes its side. The member does so once the client has closed
+     * its own side.
+     */
     static void join(Socket local, Socket remote) throws IOException {
         local.setTcpNoDelay(true);
         remote.setTcpNoDelay(true);

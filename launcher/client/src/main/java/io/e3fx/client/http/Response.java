@@ -42,7 +42,9 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return JsonBody.read(body, limits.maxReplyBytes(), reader);
     }
 
-    /** Reads a small body as a whole. The decoder rejects it with an {@link IllegalArgumentException}. */
+    /**
+     * Reads and decodes a small JSON body. The decoder throws {@link IllegalArgumentException} if the body is invalid.
+     */
     public <T> T object(Function<JsonObject, T> decoder) throws IOException {
         return object(limits.maxReplyBytes(), decoder);
     }
@@ -92,7 +94,7 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return headers.firstValue("Content-Type").orElse("").startsWith("application/json");
     }
 
-    /** A reply with this value and these headers. */
+    /** Wraps the value in a reply that has this response's headers. */
     public <T> Reply<T> reply(T value) {
         return new Reply<>(
                 value,

@@ -71,8 +71,8 @@ public final class Transport implements AutoCloseable {
     /**
      * Sends a request and waits for the response headers. The body must be read or closed.
      *
-     * @throws NotSentException if the member cannot have received the request
-     * @throws IOException if it may have
+     * @throws NotSentException if the member definitely did not receive the request
+     * @throws IOException if the member may have received the request
      */
     Response send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         URI url = URI.create(endpoint + request.target());

@@ -34,7 +34,10 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
     private final Tunnel tunnel;
     private final Duration timeout;
 
-    /** Marks the proxy's own error responses. It is random, so that no server's response passes for "not sent". */
+    /**
+     * The header that marks the proxy's own error responses. Its name is random, so that a server's response cannot be
+     * mistaken for a "not sent" error.
+     */
     private final String failureHeader = "Tunnel-" + UUID.randomUUID();
 
     private final Map<Endpoint, ServerSocket> listeners = new HashMap<>();
@@ -45,7 +48,7 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** Must precede each request to the member. */
+    /** Opens the proxy port for the member if necessary. Call this before each request to the member. */
     synchronized void prepare(Endpoint member) throws NotSentException {
         try {
             if (isClosed) {
@@ -61,7 +64,10 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
         }
     }
 
-    /** Why an http request was not sent, if the response is the proxy's own. */
+    /**
+     * Returns why a plain HTTP request was not sent; empty if the response came from a server rather than from this
+     * proxy.
+     */
     Optional<String> failure(HttpResponse<?> response) {
         return response.headers().firstValue(failureHeader);
     }
@@ -111,7 +117,10 @@ final class TunnelProxy extends ProxySelector implements AutoCloseable {
         }
     }
 
-    /** Requests for http pass unchanged: servers accept an absolute URL as the target (RFC 9112 section 3.2.2). */
+    /**
+     * Forwards plain HTTP requests unchanged, because servers accept an absolute URL as the target (RFC 9112 section
+     * 3.2.2).
+     */
     private void serve(Socket local, Endpoint member) {
         try (local) {
             if (member.isSecure()) {

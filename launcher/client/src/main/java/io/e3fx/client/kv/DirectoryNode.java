@@ -11,7 +11,7 @@ public record DirectoryNode(
         Key key, Optional<Instant> expiration, Optional<Duration> ttl, long modRevision, long createRevision)
         implements KeyNode {
 
-    /** The value of the keys by which e3w, a web tool, stores directories. */
+    /** The value of the placeholder keys that e3w, a web UI for etcd, uses to represent directories. */
     public static final Bytes MARKER = Bytes.of("etcdv3_dir_$2H#%gRe3*t");
 
     public DirectoryNode(Key key) {

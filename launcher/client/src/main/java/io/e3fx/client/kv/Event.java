@@ -39,7 +39,10 @@ public record Event(Type type, String label, KeyNode node, Optional<KeyNode> pre
         return type == Type.DELETE;
     }
 
-    /** Whether the store reports a new key. v2 does so only for a write that required the key to be missing. */
+    /**
+     * Whether the store reports that the key was created. v2 reports this only for a write that required the key not to
+     * exist.
+     */
     public boolean isCreate() {
         return label.equals("create");
     }

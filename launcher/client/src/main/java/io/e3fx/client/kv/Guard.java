@@ -4,7 +4,7 @@ import io.e3fx.client.Bytes;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a key must be for a write to be applied: the compares of a transaction. */
+/** The condition that a key must meet for a write to be applied. In v3, it becomes the compares of a transaction. */
 public sealed interface Guard {
     Guard NONE = Existence.ANY;
     Guard ABSENT = Existence.MUST_NOT_EXIST;

@@ -24,7 +24,7 @@ public interface KeyAccess {
         return list(path, Listing.NONE).node();
     }
 
-    /** Reads one node of the tree and streams its children. An exception of the listing ends the read. */
+    /** Reads one node of the tree and streams its children. If the listing throws an exception, the read is aborted. */
     Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException;
 
     /** Streams the entries of ranges, page by page. */
@@ -46,10 +46,13 @@ public interface KeyAccess {
      */
     void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener);
 
-    /** Absent for a store without revisions and transactions. */
+    /** Returns the revision-based reads; empty if the store has no revisions or transactions (v2). */
     Optional<Revisions> revisions();
 
-    /** The same keys for a task: each request is retried for up to a minute, or until the task is cancelled. */
+    /**
+     * Returns a view for background tasks, which retries each request for up to a minute or until the task is
+     * cancelled.
+     */
     KeyAccess withRetries(BooleanSupplier isCancelled);
 
     /** Replaces the value if the key still has this mod revision. */
@@ -61,7 +64,10 @@ public interface KeyAccess {
         return write(Write.create(key, value, ttl));
     }
 
-    /** Recreates a deleted key on its former lease (0: none), or without a TTL if that lease no longer exists. */
+    /**
+     * Recreates a deleted key and attaches it to its former lease. The key gets no TTL if the lease is 0 or no longer
+     * exists.
+     */
     default WriteOutcome restore(Key key, Bytes value, long lease) {
         return create(key, value, lease == 0 ? Ttl.NONE : new Ttl.FormerLease(lease));
     }

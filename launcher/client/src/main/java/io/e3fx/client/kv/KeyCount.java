@@ -17,7 +17,7 @@ public record KeyCount(long keys, Precision precision) {
         OUTDATED
     }
 
-    /** This count after a change of the keyspace. */
+    /** Returns this count marked as outdated, if it was exact. Use this after the keyspace has changed. */
     public KeyCount outdated() {
         return precision == Precision.EXACT ? new KeyCount(keys, Precision.OUTDATED) : this;
     }

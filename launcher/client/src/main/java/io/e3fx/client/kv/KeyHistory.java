@@ -5,7 +5,8 @@ import io.e3fx.client.Key;
 import java.util.function.Consumer;
 
 /**
- * The history of keys, in a cluster that keeps it until it is compacted. Thread-safe; blocks as {@code ClusterClient} does.
+ * Reads past changes to keys, which the cluster retains until compaction. Thread-safe; blocks as {@code ClusterClient}
+ * does.
  */
 public interface KeyHistory {
 
@@ -18,7 +19,7 @@ public interface KeyHistory {
     /**
      * The revisions that a read covered.
      *
-     * @param firstRevision the oldest one; 1 if the read began with the empty store
+     * @param firstRevision the oldest revision covered; 1 if the read began with the empty store
      * @param lastRevision the store's revision when the read began
      * @param isCompacted whether the revisions before the first one are known to be compacted
      * @param isConfirmed whether all changes in these revisions are known to have been read

@@ -43,12 +43,18 @@ public sealed interface KeyNode permits KeyEntry, DirectoryNode {
         return lease() != 0 || expiration().isPresent();
     }
 
-    /** The remaining TTL, at least one second for a key that is about to expire; absent if it has none or is unknown. */
+    /**
+     * Returns the remaining TTL, which is at least one second even if the key is about to expire. Empty if the key has
+     * no TTL or the TTL is unknown.
+     */
     default Optional<Duration> remainingTtl() {
         return ttl().filter(Duration::isPositive).or(() -> expiration().map(_ -> Duration.ofSeconds(1)));
     }
 
-    /** Returns the TTL argument that gives a key in the same cluster this node's lease or remaining TTL. */
+    /**
+     * Returns the {@link Ttl} for writing a key with the same lease or remaining TTL as this node. It is valid only in
+     * the same cluster.
+     */
     default Ttl sameTtl() {
         return lease() != 0
                 ? new Ttl.OnLease(lease())

@@ -29,8 +29,8 @@ public interface Listing {
     void child(KeyNode child);
 
     /**
-     * Whether the values of keys are wanted. If not, the v3 API lists keys without values and TTLs, and since etcd 3.7 also
-     * without leases: such a key may expire although its lease is 0.
+     * Whether the values of keys are wanted. If not, the v3 API lists keys without values and TTLs, and since etcd 3.7
+     * also without lease IDs. A key that is listed with lease 0 may then still expire.
      */
     default boolean wantsValues() {
         return true;

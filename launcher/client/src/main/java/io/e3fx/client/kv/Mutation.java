@@ -3,8 +3,8 @@ package io.e3fx.client.kv;
 import java.util.List;
 
 /**
- * The guarded writes of one operation, in groups. A group is applied as a whole or not at all where the API has transactions;
- * a group that conflicts does not hold up the others. Immutable.
+ * The guarded writes of one operation, divided into groups. If the API has transactions, each group is applied
+ * atomically. A conflict in one group does not block the others. Immutable.
  */
 public record Mutation(List<Group> groups) {
 
@@ -36,7 +36,10 @@ public record Mutation(List<Group> groups) {
         }
     }
 
-    /** The outcome of one write. A write that was not sent, or that failed only because of its group, has none. */
+    /**
+     * The outcome of one write. No step is reported for a write that was not sent, or that failed only because another
+     * write in its group failed.
+     */
     public record Step(int groupIndex, Write write, WriteOutcome outcome) {}
 
     /** Receives the progress of a mutation, possibly on several threads. */
@@ -45,7 +48,9 @@ public record Mutation(List<Group> groups) {
         /** Receives the outcomes of one request. */
         void completed(List<Step> steps);
 
-        /** Called before each write by a store without revisions, where old values cannot be read afterwards. */
+        /**
+         * Called before each write if the store has no revisions (v2), because the old value cannot be read afterwards.
+         */
         default void beforeWrite(Write write) {}
     }
 }

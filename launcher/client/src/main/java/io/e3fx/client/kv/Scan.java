@@ -35,9 +35,9 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
     /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
     public interface Sink {
         /**
-         * Receives a key. A store with revisions
-         * reports keys in order, except that a key may follow those that begin with it: only they show whether it is an
-         * own key.
+         * Receives a key. A store with revisions reports keys in order, with one exception: a key such as {@code /a}
+         * may come after longer keys that start with it, because those keys determine whether {@code /a} is also a
+         * directory.
          */
         void entry(KeyEntry entry) throws EtcdException;
 
@@ -58,7 +58,10 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
         /** Called after each page. The next one is not requested until this returns. */
         default void pageEnded(Page page) throws InterruptedException {}
 
-        /** The entries since the end of the last page are void, for example because another member sends the page again. */
+        /**
+         * Called when the entries of the current page must be discarded, for example because another member will resend
+         * the page.
+         */
         default void pageDiscarded() {}
     }
 

@@ -94,7 +94,7 @@ public record Subtree(
                 .count();
     }
 
-    /** The number of keys and prefixes, which is what the limits of plans and of undo count. */
+    /** Returns the number of keys plus prefixes. The plan and undo limits apply to this number. */
     public int size(Key top) {
         return keys.size() + prefixCount(top);
     }

@@ -54,7 +54,8 @@ public sealed interface Ttl {
     }
 
     /**
-     * A TTL that keys from another cluster share: in the v3 API a mutation grants one lease for all of them.
+     * The TTL of keys that shared a lease in another cluster. In the v3 API, a mutation grants one new lease for all of
+     * these keys.
      *
      * @param sourceLease the ID of their lease in the other cluster
      */

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 public record Watch(Key key, Scope scope, OptionalLong waitIndex) {
 
     public enum Scope {
-        /** This key, and the removal of a directory above it. */
+        /** Changes to the key itself, including the deletion of one of its ancestor directories. */
         KEY,
         /** The key and all its descendants, except hidden ones. */
         SUBTREE

@@ -25,10 +25,10 @@ public interface WatchStream extends AutoCloseable {
     /**
      * Delivers the events that a resumed watch has missed, at least up to this index. Call it before {@link #next()}.
      *
-     * @param index one that the watched member has applied
+     * @param index an index that the watched member has applied
      * @return false if the stream ended first
-     * @throws RejectedException with {@link Reason#COMPACTED} if the events are no longer available, or the
-     *     member does not confirm that there are no more
+     * @throws RejectedException with {@link Reason#COMPACTED} if the events are no longer available, or the member does
+     *     not confirm that there are no more
      */
     default boolean catchUp(long index, Consumer<? super Event> sink) throws EtcdException, InterruptedException {
         return true;
@@ -44,8 +44,8 @@ public interface WatchStream extends AutoCloseable {
     Optional<Event> next() throws EtcdException, InterruptedException;
 
     /**
-     * The newest revision that was received, if every revision has an event in this watch. A member with a higher revision
-     * then proves that the watch is behind. May be called by any thread.
+     * Returns the newest revision received; empty unless this watch gets an event for every revision. If a member
+     * reports a higher revision, the watch is lagging. May be called by any thread.
      */
     default OptionalLong receivedRevision() {
         return OptionalLong.empty();

@@ -21,7 +21,7 @@ public sealed interface Write {
         return Guard.NONE;
     }
 
-    /** Whether it is safe to send twice: the second request is rejected or has no effect. */
+    /** Whether this write is safe to send twice, because the second request would be rejected or have no effect. */
     default boolean isGuarded() {
         return guard() instanceof Guard.Matches || guard().equals(Guard.ABSENT);
     }
@@ -73,6 +73,9 @@ public sealed interface Write {
         }
     }
 
-    /** An operation that only the adapter of another API defines and accepts. */
+    /**
+     * An operation outside the v3 model, such as a v2 directory write. Only the adapter that defines the operation
+     * accepts it.
+     */
     non-sealed interface Extension extends Write {}
 }

@@ -35,6 +35,6 @@ public sealed interface WriteOutcome {
      */
     record Conflict(Key key, Optional<KeyNode> current) implements WriteOutcome {}
 
-    /** The write was sent without a response: it may have been applied, or may still be. */
+    /** The write was sent, but no response arrived. It may have been applied, or may be applied later. */
     record Unknown(EtcdException failure) implements WriteOutcome {}
 }

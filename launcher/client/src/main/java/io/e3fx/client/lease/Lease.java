@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A TTL shared by several keys, which the cluster deletes when the lease expires. Immutable.
+ * A TTL shared by several keys. The cluster deletes the keys when the lease expires. Immutable.
  *
  * @param id never 0
  * @param granted the full TTL, which restarts with each renewal
@@ -29,7 +29,7 @@ public record Lease(long id, Duration granted, Instant expiration, int keyCount,
         return String.format("%016x", id);
     }
 
-    /** Parses an ID of 16 hexadecimal digits; absent if the text is not one. */
+    /** Parses an ID of 16 hexadecimal digits; absent if the text is not a valid ID. */
     public static Optional<Long> id(String name) {
         return name.matches("[0-9a-f]{16}") ? Optional.of(Long.parseUnsignedLong(name, 16)) : Optional.empty();
     }

@@ -76,12 +76,15 @@ public interface Maintenance {
     void compact(long index) throws EtcdException, InterruptedException;
 
     /**
-     * Compacts, and waits until this member has removed the history from its database, so that {@link #defragment} frees
-     * it. etcd waits for that even if it then rejects the revision as {@link #compact} does.
+     * Compacts, and waits until the member has removed the history from its database, so that {@link #defragment} can
+     * free the space. An already compacted revision is rejected as in {@link #compact}, but only after the same wait.
      */
     void compactPhysically(Endpoint member, long revision) throws EtcdException, InterruptedException;
 
-    /** Fails if auth is enabled and the user lacks the root role. etcd lets any user compact, but only root defragment. */
+    /**
+     * Fails if auth is enabled and the user lacks the root role. etcd lets any user compact, but allows only root to
+     * defragment.
+     */
     void requireRoot() throws EtcdException, InterruptedException;
 
     /**

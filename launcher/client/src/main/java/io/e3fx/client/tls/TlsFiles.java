@@ -88,7 +88,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
     }
 
-    /** The client certificate; absent without one. Reads the files. */
+    /** Reads the client certificate from its file; empty if none is configured. */
     public Optional<X509Certificate> clientCertificate(String password) throws IOException {
         try {
             KeyStore store = clientKeys(password);
@@ -103,7 +103,7 @@ public record TlsFiles(Optional<Path> trustedCa, Optional<Path> certificate, Opt
         }
     }
 
-    /** The common name of the client certificate; absent without one. Reads the files. */
+    /** Reads the common name from the client certificate's file; empty if there is none. */
     public Optional<String> commonName(String password) throws IOException {
         Optional<X509Certificate> own = clientCertificate(password);
         if (own.isEmpty()) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The time, threads and network that clients and the app run on.
  *
- * @param network replaces the operating system's sockets, and with them TLS and tunnels
+ * @param network if present, is used instead of real sockets, TLS and tunnels
  */
 public record Environment(Scheduler scheduler, Optional<Network> network) {
 

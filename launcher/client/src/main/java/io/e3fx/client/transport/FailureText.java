@@ -18,7 +18,10 @@ public final class FailureText {
     /** The text for an unknown host name. */
     public static final String UNKNOWN_HOST = "host name not found";
 
-    /** Completes a sentence about a certificate. RFC 5280 requires an issuer; Go does not check that. */
+    /**
+     * The end of the error message for a certificate without an issuer. RFC 5280 requires an issuer, but Go does not
+     * enforce this.
+     */
     public static final String EMPTY_ISSUER =
             "has an empty issuer name, which Java rejects: reissue it with a subject, such as CN=etcd";
 
@@ -38,7 +41,7 @@ public final class FailureText {
         if (isEmptyIssuer(failure)) {
             return "TLS handshake failed: the server certificate " + EMPTY_ISSUER;
         }
-        // The first bytes of an HTTP/1 response read as the length of a huge frame.
+        // An HTTP/2 parser misreads the first bytes of an HTTP/1 response as the length of a huge frame.
         if (text(failure).contains("invalid_frame_length") || text(failure).contains("no_application_protocol")) {
             return NO_HTTP2;
         }
@@ -62,7 +65,10 @@ public final class FailureText {
         return isClientCertificateRejected(failure) ? "the server requires a valid client certificate" : text;
     }
 
-    /** Whether the server has sent an alert about the client's certificate. Java names its own alerts in the same words. */
+    /**
+     * Whether the server sent a TLS alert about the client's certificate. The alert's name is not enough to decide,
+     * because Java uses the same names for alerts that it raises itself.
+     */
     public static boolean isClientCertificateRejected(Throwable failure) {
         String text = text(failure);
         return text.contains("Received fatal alert")

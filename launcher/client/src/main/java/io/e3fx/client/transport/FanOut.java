@@ -26,7 +26,7 @@ public final class FanOut {
         }
     }
 
-    /** Polls on the caller's executor, whose shutdown counts as an interruption. */
+    /** Polls on the given executor. A shutdown of the executor is treated as an interruption. */
     public static <M, T> List<T> poll(ExecutorService executor, List<M> members, Poll<M, T> poll)
             throws InterruptedException {
         List<Callable<T>> requests = members.stream()

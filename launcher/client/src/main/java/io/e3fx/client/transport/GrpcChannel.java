@@ -28,10 +28,10 @@ public interface GrpcChannel extends AutoCloseable {
     interface Call {
         InputStream responses();
 
-        /** Valid after the end of the responses; absent if the member sent none. */
+        /** Returns the call's status; empty if the member sent none. Valid only after all responses have been read. */
         Optional<Status> status();
 
-        /** Does not block; a failure shows in the responses. */
+        /** Sends a message without blocking. A failure is reported when the responses are read. */
         void send(ByteBuffer message);
 
         void cancel();
@@ -40,8 +40,8 @@ public interface GrpcChannel extends AutoCloseable {
     /**
      * Starts a call and waits for the response headers.
      *
-     * @throws NotSentException if the member cannot have received the request
-     * @throws IOException if it may have
+     * @throws NotSentException if the member definitely did not receive the request
+     * @throws IOException if the member may have received the request
      */
     Call open(Start start, Duration timeout) throws IOException, InterruptedException;
 

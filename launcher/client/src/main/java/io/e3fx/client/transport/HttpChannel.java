@@ -19,8 +19,8 @@ public interface HttpChannel extends AutoCloseable {
     /**
      * Sends a request and waits for the head of the response.
      *
-     * @throws NotSentException if the member cannot have received the request
-     * @throws IOException if it may have
+     * @throws NotSentException if the member definitely did not receive the request
+     * @throws IOException if the member may have received the request
      */
     Head send(Message request, Duration timeout, BodySubscriber<?> responseBody)
             throws IOException, InterruptedException;

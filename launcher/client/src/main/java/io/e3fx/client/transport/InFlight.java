@@ -11,7 +11,10 @@ public final class InFlight {
 
     private InFlight() {}
 
-    /** Starts the items in order until all are done or it is stopped, and waits for those in flight. */
+    /**
+     * Starts a request for each item, in order, until all have started or a stop is requested. Then waits for the
+     * requests in flight.
+     */
     public static <T> void each(
             Scheduler scheduler, List<T> items, int maxInFlight, BooleanSupplier isStopped, Consumer<? super T> send) {
         AtomicInteger next = new AtomicInteger();

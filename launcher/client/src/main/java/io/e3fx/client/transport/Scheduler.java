@@ -38,10 +38,13 @@ public interface Scheduler extends InstantSource {
         }
     };
 
-    /** An interruptible wait of the JDK, such as {@code BlockingQueue.poll}. */
+    /** An interruptible blocking call with a timeout, such as {@code BlockingQueue.poll}. */
     @FunctionalInterface
     interface TimedWait<T> {
-        /** Returns an empty result on timeout, and may be called again then. Must not block if the timeout is 0. */
+        /**
+         * Waits for a result. Returns empty on timeout, after which this method may be called again. Must not block if
+         * the timeout is 0.
+         */
         Optional<T> poll(long timeoutNanos) throws InterruptedException;
     }
 

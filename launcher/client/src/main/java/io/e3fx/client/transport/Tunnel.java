@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 
-/** Opens connections to members from another host, which also resolves their names. Thread-safe. */
+/** Connects to members through an intermediate host, which also resolves the members' host names. Thread-safe. */
 public interface Tunnel {
 
     /**

@@ -24,7 +24,7 @@ final class AuthCodec {
                 .toList();
     }
 
-    /** The roles are names in the response to a change, and objects in the response to a read. */
+    /** Parses a user. etcd sends the roles as names in response to a change, but as objects in response to a read. */
     static User user(JsonObject json) {
         List<String> roles = json.list("roles", Object.class).stream()
                 .map(role -> role instanceof JsonObject object ? object.text("role") : role.toString())
@@ -48,7 +48,8 @@ final class AuthCodec {
     }
 
     /**
-     * Encodes a password change. The empty role list identifies it in the request log; etcd treats the list like null.
+     * Encodes a password change. The empty role list identifies the request as a password change in the request log;
+     * etcd treats the list like null.
      */
     static String userWithNewPassword(String name, String password) {
         return PLAIN.write(EMPTY.with("user", name).with("password", password).with("roles", List.of()));
@@ -71,7 +72,9 @@ final class AuthCodec {
                 .with(field, permissions(access == Access.WRITE ? NULL : keys, access == Access.READ ? NULL : keys)));
     }
 
-    /** Each is a list, or null for none, as in etcd's own client. */
+    /**
+     * Encodes permissions. As in etcd's own client, each argument is a list of keys, or JSON null if there are none.
+     */
     private static JsonObject permissions(Object read, Object write) {
         return EMPTY.with("kv", EMPTY.with("read", read).with("write", write));
     }

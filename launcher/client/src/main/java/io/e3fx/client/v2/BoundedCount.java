@@ -25,7 +25,7 @@ final class BoundedCount implements Listing {
     private int keys;
     private boolean isComplete = true;
 
-    /** Takes a client of one member, so that no listing starts over at another one. */
+    /** The client must be bound to one member, so that a failover cannot restart a listing. */
     BoundedCount(V2Client member) {
         this.member = member;
     }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** A v2 watch that starts at the current index, preceded by the events missed since an earlier index. */
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
 
-    /** With more events, reloading the keys is faster than fetching each event. */
+    /** Above this number of missed events, reloading the keys is faster than fetching each event. */
     private static final long MAX_EVENTS = 300;
 
     private static final int BAD_REQUEST = 400;

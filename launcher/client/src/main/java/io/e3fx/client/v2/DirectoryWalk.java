@@ -47,7 +47,7 @@ public final class DirectoryWalk {
         return new Scan.Coverage(OptionalLong.empty(), unreadable, hasListed);
     }
 
-    /** Reports one node with its children, and returns the subdirectories, the next one to visit last. */
+    /** Reports one node and its children. Returns the subdirectories in reverse visiting order. */
     private List<Key> visit(Key path, boolean isTop, Scan scan, Scan.Sink sink)
             throws EtcdException, InterruptedException {
         boolean isBelow = scan.mode() == Scan.Mode.BELOW;
@@ -86,7 +86,7 @@ public final class DirectoryWalk {
         }
     }
 
-    /** Carries a failure of the sink through a listing. */
+    /** Wraps the sink's checked exception, so that it can propagate through a {@link Listing} callback. */
     private static final class SinkException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

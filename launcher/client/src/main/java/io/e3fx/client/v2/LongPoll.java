@@ -21,7 +21,8 @@ import java.util.OptionalLong;
 /** A watch that ends with its first event. */
 record LongPoll(Failover failover) {
 
-    // Proxies may repeatedly close an idle watch, so only one that ends within this time counts as a failure.
+    // A watch that closes within this time counts as a failure. A later close is normal, because proxies may repeatedly
+    // close idle watches.
     private static final Duration SHORT_WATCH = Duration.ofSeconds(1);
     private static final int MAX_SHORT_WATCHES = 5;
 
@@ -77,7 +78,7 @@ record LongPoll(Failover failover) {
         }
     }
 
-    /** The request of a watch, for one event. */
+    /** Builds the request that waits for one event of the watch. */
     static Request request(Watch watch) {
         Request request = Request.ofDirectory(
                         Request.Method.GET, watch.key().bytes().text())

@@ -23,8 +23,8 @@ import java.util.stream.Gatherers;
 final class SingleWrites {
 
     /**
-     * A lost response is resolved from the member's last 1,000 events, so the other writes must not get that far ahead of a
-     * stalled one.
+     * Limits how far other writes may get ahead of a stalled write. If its response is lost, its outcome must still be
+     * among the member's last 1,000 events.
      */
     private static final int MAX_WINDOW_WRITES = 250;
 

@@ -64,7 +64,10 @@ public final class V2Client implements ClusterClient {
         this(endpoints, new Transport(options), true);
     }
 
-    /** A client of one e3fx member that presents its admin token, which permits membership changes while auth is enabled. */
+    /**
+     * Creates a client that authenticates to one e3fx member with that member's admin token. The token permits
+     * membership changes while auth is enabled.
+     */
     public static V2Client withAdminToken(Endpoint member, String token) {
         Transport transport = new Transport(ClientOptions.defaults(), Optional.of("Bearer " + token));
         return new V2Client(List.of(member), transport, true);
@@ -205,7 +208,7 @@ public final class V2Client implements ClusterClient {
         return write(conditional(Request.Method.PUT, key, condition).form("refresh", "true"), ttl);
     }
 
-    /** Changes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
+    /** Updates a key if the condition holds, and otherwise fails with {@link ErrorCode#COMPARE_FAILED}. */
     public Reply<V2Response> compareAndSwap(String key, String value, Guard.Matches condition, Ttl ttl)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.PUT, key, condition).form("value", value), ttl);
@@ -229,7 +232,7 @@ public final class V2Client implements ClusterClient {
         return write(Request.ofKey(Request.Method.DELETE, key).query("recursive", "true"));
     }
 
-    /** Removes a key if the condition holds; error {@link ErrorCode#COMPARE_FAILED} otherwise. */
+    /** Deletes a key if the condition holds, and otherwise fails with {@link ErrorCode#COMPARE_FAILED}. */
     public Reply<V2Response> compareAndDelete(String key, Guard.Matches condition)
             throws EtcdException, InterruptedException {
         return write(conditional(Request.Method.DELETE, key, condition));
@@ -355,13 +358,14 @@ public final class V2Client implements ClusterClient {
                 });
     }
 
-    /** Whether a member of e3fx is ready and has a quorum, whatever alarms are active. */
+    /** Whether an e3fx member is ready and has a quorum, regardless of active alarms. */
     public boolean isReady() throws EtcdException, InterruptedException {
         Request health = Request.get("/health").query("exclude", "NOSPACE");
         String verdict = failover.execute(health, status -> status == UNAVAILABLE, Response::text)
                 .value();
         if (verdict.contains("ALARM")) {
-            // Use /readyz only with an alarm: without a leader it blocks, whereas /health responds immediately.
+            // Use /readyz only if an alarm is active, because it blocks when there is no leader, whereas /health
+            // responds immediately.
             Request ready = Request.get("/readyz").query("exclude", "data_corruption");
             return failover.execute(ready, status -> status == UNAVAILABLE, Response::text)
                     .value()

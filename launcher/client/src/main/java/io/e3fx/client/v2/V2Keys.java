@@ -93,7 +93,7 @@ final class V2Keys implements KeyAccess {
     @Override
     public WriteOutcome write(Write write) {
         Optional<Long> since = cluster.map(identity -> identity.newestIndex() + 1);
-        // A refresh has no event that would show whether it was applied.
+        // A TTL refresh is not retried, because it produces no event that would show whether it was applied.
         boolean isRepeatable = write.isGuarded() && !(write instanceof Write.SetTtl) && since.isPresent();
         try {
             return new WriteOutcome.Applied(retries.write(
@@ -154,7 +154,10 @@ final class V2Keys implements KeyAccess {
         };
     }
 
-    /** Empty unless a guard has failed and the entry that caused the failure can be read. */
+    /**
+     * Converts a failed guard to a conflict. Returns empty for any other error, or if the conflicting entry cannot be
+     * read.
+     */
     private Optional<WriteOutcome> conflict(Key key, EtcdError error) {
         try {
             if (isMissing(error)) {
@@ -174,13 +177,16 @@ final class V2Keys implements KeyAccess {
         return Optional.empty();
     }
 
-    /** A key whose name has lost bytes does exist, but cannot be requested by that name. */
+    /**
+     * Whether the error proves that the key does not exist. A key with invalid UTF-8 in its name is listed with U+FFFD,
+     * and a request for that altered name finds nothing although the key exists.
+     */
     private static boolean isMissing(EtcdError error) {
         return error.is(ErrorCode.KEY_NOT_FOUND)
                 && error.cause().map(Bytes::of).filter(LostBytes::areIn).isEmpty();
     }
 
-    /** v2 cannot read past states, so its events show whether a write was applied. */
+    /** Searches the event history to find out whether a write was applied, because v2 cannot read past states. */
     private Optional<Event> findEvent(Write write, long since) throws EtcdException, InterruptedException {
         Reply<Boolean> newest = client.confirm();
         List<Event> events = new ArrayList<>();
@@ -192,7 +198,7 @@ final class V2Keys implements KeyAccess {
         return events.stream().filter(event -> mayHaveCaused(write, event)).findFirst();
     }
 
-    /** An identical write by another client also counts. */
+    /** Whether the event matches the write. An identical write by another client also matches. */
     private static boolean mayHaveCaused(Write write, Event event) {
         KeyNode node = event.node();
         if (!node.key().equals(write.key()) || event.isDelete() != write.isDelete()) {

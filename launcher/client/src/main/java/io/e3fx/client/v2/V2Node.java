@@ -29,7 +29,7 @@ public record V2Node(
         nodes = List.copyOf(nodes);
     }
 
-    /** Converts this node to the model, which has no children. */
+    /** Converts this node to the model that both APIs share, dropping its children. */
     public KeyNode entry() {
         return isDirectory
                 ? new DirectoryNode(key, expiration, ttl, modRevision, createRevision)

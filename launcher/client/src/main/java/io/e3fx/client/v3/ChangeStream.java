@@ -35,11 +35,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that reports directories, too, although the API has none: a directory exists from its first key to its last. It
- * reports only directories that a caller has seen.
+ * A v3 watch that also reports the creation and deletion of directories. The API has no directories, so a directory is
+ * considered to exist while it contains a key. Only directories that a caller has seen are reported.
  *
- * <p>It sends no request per event. A leased key is reported with its lease ID and without a TTL. Deletes that may have
- * emptied a directory are checked in batches, and events are held back until that check is done, so that a watch that
+ * <p>To avoid a request per event, a leased key is reported with its lease ID but no TTL, and deletes that may have
+ * emptied a directory are checked in batches. Events are held back until that check is done, so that a watch that
  * resumes after the last delivered event misses nothing.
  */
 final class ChangeStream implements WatchStream {
@@ -47,13 +47,16 @@ final class ChangeStream implements WatchStream {
     /** The pause between two checks for empty directories. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-    /** Triggers the check early, to limit the memory used by held-back events. */
+    /** When the held-back events reach this size, the check for empty directories runs early to limit memory use. */
     private static final long MAX_HELD_BYTES = 4 << 20;
 
     /** How long {@link #catchUp} waits for a response. etcd syncs watchers every 100 ms; busy members take longer. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
 
-    /** etcd drops a progress request that arrives before the watch is synced, so it is repeated. */
+    /**
+     * The interval between progress requests. They are repeated because etcd drops any that arrive before the watch is
+     * synced.
+     */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
     private final V3Calls calls;
@@ -64,7 +67,7 @@ final class ChangeStream implements WatchStream {
     private final Deque<Event> ready = new ArrayDeque<>();
     private final EmptyDirectories emptied;
 
-    /** A read of the next response that is in progress on another thread. */
+    /** The pending read of the next response, which runs on another thread. */
     private @Nullable Future<Optional<WatchResponse>> readAhead;
 
     private long nextCheckNanos;
@@ -150,8 +153,8 @@ final class ChangeStream implements WatchStream {
     }
 
     /**
-     * Receives one response, and more while events are held back: a caller that resumed after half a revision would miss the
-     * rest of it. Returns false if the stream ended first.
+     * Receives one response, and keeps receiving while events are held back. Delivering only part of a revision would
+     * make a caller that resumes the watch miss the rest. Returns false if the stream ended first.
      */
     private boolean receive() throws EtcdException, InterruptedException {
         heldBytes = 0;
@@ -177,7 +180,10 @@ final class ChangeStream implements WatchStream {
         }
     }
 
-    /** The next watch receives these events again, and must report their new directories again. */
+    /**
+     * Discards the held-back events and forgets the directories that they created, so that the next watch reports both
+     * again.
+     */
     private void discardHeld() {
         ready.stream()
                 .filter(event -> event.isCreate() && event.node() instanceof DirectoryNode)

@@ -18,26 +18,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the children of a directory page by page, at one revision unless that is compacted. Used once, by one thread.
+ * Reads the children of a directory page by page. All pages come from one revision, unless that revision is compacted
+ * during the read. Used once, by one thread.
  *
- * <p>Whatever the limit, etcd walks its index to the end of the range to compute {@code count}. So large subdirectories
- * are skipped with one small page each, but many small ones are read through in large pages, and a long run of pages
- * is read in windows that end before the range does.
+ * <p>Regardless of the page limit, etcd walks its index to the end of the requested range to compute {@code count}. To
+ * keep this cheap, a large subdirectory is skipped after one small page, whereas many small subdirectories are read in
+ * large pages. If many pages remain, each request covers only a part of the range, called a window.
  */
 final class DirectoryRead {
 
-    /** Small, because the page may lie in a subdirectory. */
+    /** The first page is small, because all of its keys may belong to a single subdirectory. */
     private static final int FIRST_PAGE = 100;
 
     private static final int MAX_PAGE = 10_000;
 
-    /** Values may be large. */
+    /** Pages that include values are kept small, because values may be large. */
     private static final int MAX_PAGE_WITH_VALUES = 200;
 
-    /** Reading a key costs etcd about as much CPU time as counting this many. */
+    /** In etcd, reading a key takes about this many times as much CPU time as counting it. */
     private static final int READ_TO_COUNT_COST = 16;
 
-    /** With more pages to go, a window saves more than its extra request costs. */
+    /** If more than this many pages remain, narrowing the requests to a window is worth the extra request. */
     private static final int MANY_PAGES = 4;
 
     private final V3Calls calls;
@@ -46,7 +47,7 @@ final class DirectoryRead {
     private final Listing listing;
     private final Set<Key> directories;
 
-    /** Keys that a later key may still reveal to be directories as well. */
+    /** Keys that may also be directories, depending on the keys that follow. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     /** Keys whose values are yet to be read. */
@@ -119,7 +120,7 @@ final class DirectoryRead {
         }
     }
 
-    /** Passes on the remaining keys, after the last range. */
+    /** Emits the remaining keys. Call this after reading the last range. */
     void end() throws EtcdException, InterruptedException {
         found(ByteString.EMPTY);
         readHeldBack();
@@ -137,7 +138,7 @@ final class DirectoryRead {
         }
     }
 
-    /** Takes the first key of a child, and returns the first possible key after that child. */
+    /** Processes the first key of a child, and returns the smallest key that can follow that child. */
     private ByteString take(KeyValue pair, int endOfName) throws EtcdException, InterruptedException {
         ByteString key = pair.getKey();
         if (endOfName < 0) {

@@ -21,15 +21,18 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Finds the shown directories that deletes have emptied. A directory that had n keys when it was counted is not counted
- * again until n keys were deleted from it. Confined to one thread.
+ * Finds the displayed directories that have become empty. A directory that had n keys when it was counted is not
+ * counted again until n keys were deleted from it. Confined to one thread.
  */
 final class EmptyDirectories {
 
     private final V3Calls calls;
     private final Set<Key> shown;
 
-    /** Lower bounds: a count may already reflect deletes that the watch has yet to deliver. */
+    /**
+     * A lower bound on the number of keys in each directory. It is not exact, because a count may already reflect
+     * deletes that the watch has yet to deliver.
+     */
     private final Map<Key, Long> minKeys = new HashMap<>();
 
     /** Subdirectories come before their parents. */
@@ -59,9 +62,10 @@ final class EmptyDirectories {
     }
 
     /**
-     * Counts the keys of the candidates, and removes the empty ones from the shown directories.
+     * Counts the keys in each candidate directory, and removes the empty directories from the displayed set.
      *
-     * @return a delete for each of them, followed by the key of the same name if there is one
+     * @return a delete event for each empty directory, followed by an event for the key of the same name if that key
+     *     exists
      */
     List<Event> remove(long revision) throws EtcdException, InterruptedException {
         RangeReader reader = new RangeReader(calls, 0);

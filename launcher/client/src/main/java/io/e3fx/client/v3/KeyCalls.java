@@ -43,8 +43,8 @@ public final class KeyCalls {
     }
 
     /**
-     * Builds the request for a write. A TTL requires granting a lease first, so the request holds the negated seconds
-     * as a placeholder, which is not the ID of any lease.
+     * Builds the request for a write. A TTL requires granting a lease first, so the request has a placeholder instead
+     * of a lease ID: the negated TTL in seconds, which matches no lease.
      *
      * @return absent if the write needs several requests or has no v3 equivalent
      */

@@ -50,7 +50,7 @@ final class KeyExpirations {
         return node instanceof KeyEntry entry ? withTtl(entry) : node;
     }
 
-    /** The key with the remaining TTL of its lease. */
+    /** Returns a copy of the node with the remaining TTL of its lease. */
     KeyEntry withTtl(KeyEntry node) throws EtcdException, InterruptedException {
         return node.lease() == 0 ? node : withTtl(node, left(node.lease()));
     }
@@ -71,7 +71,7 @@ final class KeyExpirations {
         try {
             return Optional.of(Duration.ofSeconds(Math.max(1, ttlSeconds(calls, lease))));
         } catch (RejectedException _) {
-            // A user may see keys and not their leases.
+            // A user may have permission to read a key but not its lease.
             return Optional.empty();
         }
     }
@@ -81,7 +81,9 @@ final class KeyExpirations {
         return ttlSeconds(calls, lease) >= 0;
     }
 
-    /** etcd reports 0 in the last second, and less once the lease has expired. */
+    /**
+     * Reads the remaining TTL. etcd reports 0 in the lease's last second, and a negative value after it has expired.
+     */
     private static long ttlSeconds(V3Calls calls, long lease) throws EtcdException, InterruptedException {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(lease).build();

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The leases of one mutation: those that it grants, and those that no longer exist. Confined to one thread. */
+/**
+ * Tracks the leases that one mutation has granted, and the leases that it has found to be missing. Confined to one
+ * thread.
+ */
 final class MutationLeases {
 
     /** Above this number, leases are checked with one listing instead of individually. */
@@ -28,7 +31,8 @@ final class MutationLeases {
     private final List<Write> writes;
 
     /**
-     * Granted lease IDs, keyed by the write that needs one, or by the {@link Ttl.Shared#sourceLease} of several writes.
+     * The granted lease IDs. The map key is the write that needs the lease, or the {@link Ttl.Shared#sourceLease} if
+     * several writes share it.
      */
     private final Map<Object, Long> granted = new HashMap<>();
 
@@ -57,7 +61,7 @@ final class MutationLeases {
         };
     }
 
-    /** The lease of a put, granted now if it needs a new one; 0: none. */
+    /** Returns the lease ID for a put, granting a new lease if necessary; 0 if the put has no lease. */
     long of(Write write) throws EtcdException, InterruptedException {
         long seconds = grantedSeconds(write);
         if (seconds == 0) {
@@ -65,7 +69,7 @@ final class MutationLeases {
         }
         Long lease = granted.get(owner(write));
         if (lease == null) {
-            // A lease whose grant was not acknowledged has no keys, and expires.
+            // Retrying is safe: if a grant's response is lost, that lease gets no keys and simply expires.
             lease = retries.write(() -> KeyExpirations.grant(calls, seconds), _ -> true, Optional::empty, true);
             granted.put(owner(write), lease);
             unused.add(lease);
@@ -78,7 +82,10 @@ final class MutationLeases {
         return write.ttl() instanceof Ttl.Seconds && !granted.containsKey(write);
     }
 
-    /** Notes that these writes may have been applied: revoking their leases could delete keys. */
+    /**
+     * Protects the leases of these writes from being revoked. The writes may have been applied, so revoking could
+     * delete keys.
+     */
     void keep(List<TxnPart> parts) {
         parts.forEach(part -> unused.remove(granted.getOrDefault(owner(part.write()), 0L)));
     }
@@ -96,7 +103,7 @@ final class MutationLeases {
         }
     }
 
-    /** The error of a write that needs a lease which is known to be gone. */
+    /** Returns an error if the write needs a lease that is known to no longer exist. */
     Optional<RejectedException> failure(Write write) {
         return write.ttl() instanceof Ttl.OnLease(long lease) ? Optional.ofNullable(gone.get(lease)) : Optional.empty();
     }
@@ -121,7 +128,7 @@ final class MutationLeases {
                 }
             }
         } catch (RejectedException | UnexpectedReplyException _) {
-            // This user or server does not list leases. The caller splits the transaction.
+            // The user may not list leases, or the server cannot. The caller then splits the transaction instead.
         }
         missing.forEach(lease -> gone.put(lease, error));
         return !missing.isEmpty();

@@ -31,9 +31,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Applies a mutation in as few transactions as the server accepts, and never splits a group. The API does not report its
- * limits, so the first attempt is the whole mutation, the next is within etcd's defaults, and each further one is half as
- * large. Used once, by one thread.
+ * Applies a mutation in as few transactions as the server accepts, and never splits a group. The API does not report
+ * its limits, so the first attempt sends the whole mutation. If that is too large, the next attempt uses etcd's default
+ * limits, and each further attempt halves the size. Used once, by one thread.
  */
 final class MutationRun {
 
@@ -66,10 +66,13 @@ final class MutationRun {
     private long maxOps = MAX_TRIED_OPS;
     private long maxBytes = MAX_TRIED_BYTES;
 
-    /** Lowered to find the group that is the cause of an error, and raised again after it. */
+    /**
+     * The maximum number of groups per transaction. It is lowered temporarily to isolate the group that caused an
+     * error.
+     */
     private long maxGroups = Integer.MAX_VALUE;
 
-    /** A revision from before the next transaction; 0 until one was read. */
+    /** A revision that precedes the next transaction; 0 until a revision has been read. */
     private long seenRevision;
 
     private boolean isAborted;
@@ -211,7 +214,7 @@ final class MutationRun {
         return result;
     }
 
-    /** Reports the outcomes of a transaction. Groups that failed only because of another one are pending again. */
+    /** Reports the outcomes of a transaction. A group that failed only because of another group is queued again. */
     private void evaluate(List<Integer> batch, List<TxnPart> parts, Transaction.Result result) {
         List<Step> outcomes = new ArrayList<>();
         List<Integer> again = new ArrayList<>();
@@ -235,7 +238,7 @@ final class MutationRun {
             putBack(again);
             report(outcomes);
         } else if (batch.size() > 1) {
-            // The guard of a directory has failed, and the response does not tell which.
+            // The guard of a directory delete failed, but the response does not identify the directory.
             split(batch);
         } else {
             Write write = parts.getFirst().write();
@@ -308,7 +311,10 @@ final class MutationRun {
         return mutation.groups().get(index).writes();
     }
 
-    /** A permission on the prefix "/a/" does not cover the key "/a", so that key is named only if it exists. */
+    /**
+     * Whether a directory delete includes the key with the directory's name. A permission on the prefix "/a/" does not
+     * cover the key "/a", so that key is included only if it exists.
+     */
     private boolean withOwnKey(Write write) throws EtcdException, InterruptedException {
         if (!(write instanceof Write.DeletePrefix) || write.key().isRoot()) {
             return false;
@@ -329,7 +335,10 @@ final class MutationRun {
                 + writes.stream().filter(Write.DeletePrefix.class::isInstance).count();
     }
 
-    /** Each key appears three times: in the compare, in the write and in the read of the failure branch. */
+    /**
+     * Estimates the request size. Each key appears three times: in the compare, in the write and in the read of the
+     * failure branch.
+     */
     private static long bytes(List<Write> writes) {
         return writes.stream()
                 .mapToLong(

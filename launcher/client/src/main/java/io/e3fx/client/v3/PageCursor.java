@@ -10,15 +10,23 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Chooses the bounds and the limit of each page of a {@link RangeScan} from the page before. Confined to one thread. */
+/**
+ * Chooses the key range and limit of each {@link RangeScan} page, based on the previous page. Confined to one thread.
+ */
 final class PageCursor {
-    /** Pages grow gradually, because etcd builds each in memory and the next values may be far larger than the last ones. */
+    /**
+     * The page sizes of a scan. Pages grow gradually, because etcd builds each page in memory and later values may be
+     * far larger than earlier ones.
+     */
     enum Paging {
         /** Few requests. The first page is small, so that its keys arrive quickly. */
         LARGE(100, 5_000, 8),
         /** More requests, each of them cheap for the member. */
         SMALL(16, 1_000, 4),
-        /** For a caller that gives up if the first page counts too many keys, so that no window is needed. */
+        /**
+         * For callers that abort if the first page reports too many keys. Such a scan is short, so its range is never
+         * narrowed.
+         */
         BOUNDED(16, 5_000, 5_000);
 
         private final int firstKeys;
@@ -35,7 +43,10 @@ final class PageCursor {
     /** The target page size. A page always holds at least one key, however large its value. */
     private static final int PAGE_BYTES = 1 << 20;
 
-    /** With more pages to go, a window saves more than its extra request costs; see {@link DirectoryRead}. */
+    /**
+     * If more than this many pages remain, narrowing the requests to a window is worth the extra request; see {@link
+     * DirectoryRead}.
+     */
     private static final int MANY_PAGES = 4;
 
     private final Deque<ByteRange> ranges;
@@ -43,10 +54,13 @@ final class PageCursor {
     private long limit;
     private long knownKeys;
 
-    /** Empty at the start of a range. */
+    /** The key at which the next page starts; empty at the start of a range. */
     private ByteString next = ByteString.EMPTY;
 
-    /** etcd walks its index to the end of a range whatever the limit, so a request ends with the keys of this prefix. */
+    /**
+     * The prefix to which requests are currently narrowed. Narrow requests are cheaper, because etcd walks its index to
+     * the end of the range regardless of the limit.
+     */
     private ByteString window = ByteString.EMPTY;
 
     private int wideningBytes = 1;
@@ -71,7 +85,7 @@ final class PageCursor {
         return RangeReader.request(requested()).setLimit(limit);
     }
 
-    /** Moves past the response to {@link #request}. */
+    /** Advances the cursor past the page that was returned for {@link #request}. */
     void advance(RangeResponse page) {
         ByteRange requested = requested();
         boolean isSmall = paging == Paging.SMALL;
@@ -104,7 +118,10 @@ final class PageCursor {
         return ranges.getFirst().and(ByteRange.below(window).startingAt(next)).orElseThrow();
     }
 
-    /** Large pages get a window only once they have stopped growing, and never one inside another. */
+    /**
+     * Whether requests may be narrowed to a window. With large pages, the page size must have stopped growing and no
+     * window may be active yet.
+     */
     private boolean mayNarrow(long lastPageKeys) {
         ByteRange range = ranges.getFirst();
         return switch (paging) {

@@ -36,9 +36,9 @@ import java.util.regex.Pattern;
 /**
  * One read of past changes from one member, with a watch that starts at an earlier revision. Confined to one thread.
  *
- * <p>A watch is known to have caught up when it delivers the range's last change, a batch of events that is not full, or a
- * progress notification that can be trusted. Without one, etcd sends nothing for a range without changes.
- * Such a read ends after a timeout and is reported as unconfirmed.
+ * <p>A watch is known to have caught up when it delivers the range's last change, a batch of events that is not full,
+ * or a progress notification that can be trusted. Apart from progress notifications, etcd sends nothing for a range
+ * without changes. Such a read ends after a timeout and is reported as unconfirmed.
  */
 final class PastChanges {
 
@@ -48,10 +48,13 @@ final class PastChanges {
         ChangeStream open(ByteRange range, long since) throws EtcdException, InterruptedException;
     }
 
-    /** etcd syncs watchers every 100 ms; busy members take longer. */
+    /** How long to wait for a watch response. etcd syncs watchers every 100 ms; busy members take longer. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
-    /** etcd drops a progress request that arrives before the watch is synced, so it is repeated. */
+    /**
+     * The interval between progress requests. They are repeated because etcd drops any that arrive before the watch is
+     * synced.
+     */
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
 
     /** etcd's {@code watchBatchMaxRevs}. A smaller batch has all events up to the revision in its header. */
@@ -60,7 +63,7 @@ final class PastChanges {
     /** etcd's default {@code --max-txn-ops}. */
     private static final int MAX_TXN_OPS = 128;
 
-    /** The revision of an empty store; no change has it. */
+    /** The revision of an empty store. The first change gets the next revision. */
     private static final long EMPTY_REVISION = 1;
 
     private static final long PROGRESS_WATCH_ID = -1;
@@ -80,9 +83,9 @@ final class PastChanges {
     private long seen;
 
     /**
-     * Prepares to read the {@code maxRevisions} that end with {@code newest}.
+     * Prepares to read up to {@code maxRevisions} revisions, ending at {@code newest}.
      *
-     * @param calls to a member that has applied {@code newest}
+     * @param calls sends requests to a member that has applied {@code newest}
      */
     PastChanges(V3Calls calls, Opening opening, long newest, long maxRevisions, Consumer<? super Event> sink) {
         this.calls = calls;
@@ -110,7 +113,10 @@ final class PastChanges {
         return Math.max(Math.max(compacted, EMPTY_REVISION), newest - maxRevisions);
     }
 
-    /** One watch covers {@code /app} and {@code /app/}, unless keys such as {@code /app-old/a} lie between them. */
+    /**
+     * Returns the ranges to watch. One range covers both the key {@code /app} and the prefix {@code /app/}, unless keys
+     * such as {@code /app-old/a} sort between them.
+     */
     private List<ByteRange> ranges(ByteString name, ByteRange below) throws EtcdException, InterruptedException {
         if (!name.isEmpty()) {
             for (ByteRange between : calls.readableOf(new ByteRange(ByteRange.after(name), below.from()))) {
@@ -130,8 +136,9 @@ final class PastChanges {
         OptionalLong last = lastChange(range);
         boolean requestsProgress = last.isEmpty() && hasOrderedProgress(calls);
         while (seen < last.orElse(newest)) {
-            // Starting one revision early detects a compaction at the first revision, which drops deletions and
-            // previous values. After a full batch it also guarantees a response.
+            // Start one revision early, to detect a compaction at the first wanted revision, which would have dropped
+            // its deletions and previous values. After a full batch, the overlap also guarantees that the new watch
+            // gets a response.
             long start = seen;
             try (ChangeStream stream = opening.open(range, start)) {
                 follow(stream, range, last, requestsProgress, isWanted);
@@ -176,7 +183,7 @@ final class PastChanges {
         }
     }
 
-    /** Delivers all fragments of one response, and returns the revision up to which it is complete. */
+    /** Delivers all fragments of one response, and returns the revision up to which all changes have been delivered. */
     private long deliver(ChangeStream stream, WatchResponse first, Predicate<ByteString> isWanted)
             throws EtcdException, InterruptedException {
         long revision = 0;
@@ -210,7 +217,10 @@ final class PastChanges {
         return new UnavailableException(List.of(Attempt.of(stream.start().endpoint(), end)), end);
     }
 
-    /** The revision of the range's last change, if that is cheap to find; at most {@link #seen} if there was none since. */
+    /**
+     * Returns the revision of the range's last change, if it is cheap to find. A result of {@link #seen} or less means
+     * that there are no new changes.
+     */
     private OptionalLong lastChange(ByteRange range) throws EtcdException, InterruptedException {
         if (seen >= newest || range.equals(ByteRange.ALL)) {
             return OptionalLong.of(newest);
@@ -226,7 +236,10 @@ final class PastChanges {
         return newest - seen > KeyHistory.DEFAULT_REVISIONS ? OptionalLong.empty() : lastDeletion(range);
     }
 
-    /** Looks up a missing key at each revision. These are index lookups, which do not block writes. */
+    /**
+     * Finds when a key was last deleted, by looking it up at each revision. These are index lookups, which do not block
+     * writes.
+     */
     private OptionalLong lastDeletion(ByteRange key) throws EtcdException, InterruptedException {
         for (long top = newest - 1; top >= seen; top -= MAX_TXN_OPS) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
@@ -238,7 +251,7 @@ final class PastChanges {
             try {
                 found = calls.call(V3Method.READING_TXN, txn.build()).value().getResponsesList();
             } catch (RejectedException _) {
-                // Compacted, or a lower --max-txn-ops.
+                // The revision is compacted, or the server's --max-txn-ops is below the default.
                 return OptionalLong.empty();
             }
             for (int i = 0; i < found.size(); i++) {
@@ -268,7 +281,10 @@ final class PastChanges {
         }
     }
 
-    /** Closes a silent watch unless interrupted. Waits longer each time the user looks further back. */
+    /**
+     * Starts a timer thread that closes the watch if no response arrives; interrupt the thread to cancel it. The
+     * timeout grows with the number of revisions requested.
+     */
     private Thread timeout(ChangeStream stream, ByteRange range, long since, boolean requestsProgress) {
         int steps = Long.SIZE - Long.numberOfLeadingZeros(Math.max(1, maxRevisions / KeyHistory.DEFAULT_REVISIONS));
         return calls.scheduler().start("watch-timeout", () -> {
@@ -279,7 +295,8 @@ final class PastChanges {
                     }
                     calls.scheduler().sleep(PROGRESS_INTERVAL);
                 }
-                // A different count proves that events are due: the response to a large deletion takes long to build.
+                // If the key count has changed, events must be coming, so keep waiting. etcd is slow to build the
+                // response for a large deletion.
                 if (count(range, since) == count(range, newest)) {
                     stream.close();
                 }

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads ranges at one revision. If the cluster compacts that revision, it continues at the current one, unless it is
- * {@linkplain #pin pinned} or its calls are. Confined to one thread.
+ * Reads ranges at one revision. If that revision is compacted, the reader switches to the current revision, unless the
+ * reader is {@linkplain #pin pinned} or its {@link V3Calls} has a fixed revision. Confined to one thread.
  */
 final class RangeReader {
 
@@ -34,14 +34,14 @@ final class RangeReader {
     private long revision;
     private int maxTxnOps = DEFAULT_MAX_TXN_OPS;
 
-    /** A revision of 0 stands for that of the first response. */
+    /** If {@code revision} is 0, the reader uses the revision of the first response. */
     RangeReader(V3Calls calls, long revision) {
         this.calls = calls;
         this.isPinned = calls.pinnedRevision() > 0;
         this.revision = isPinned ? calls.pinnedRevision() : revision;
     }
 
-    /** Stays at the revision of the first response, and fails if that is compacted. */
+    /** Pins the reader to the revision of the first response, so that reads fail once that revision is compacted. */
     void pin() {
         isPinned = true;
     }

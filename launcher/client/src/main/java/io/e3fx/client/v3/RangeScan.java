@@ -58,7 +58,7 @@ final class RangeScan {
         return new Scan.Coverage(OptionalLong.of(reader.revision()), unreadable, false);
     }
 
-    /** Pages through ranges as they are, so the read fails unless the user may read all of them. */
+    /** Reads the ranges page by page without filtering by permission. Fails unless the user may read all of them. */
     void readPages(List<ByteRange> ranges, Paging paging, boolean wantsValues, PageSink sink)
             throws EtcdException, InterruptedException {
         PageCursor cursor = new PageCursor(ranges, paging);
@@ -158,7 +158,7 @@ final class RangeScan {
                     });
         }
 
-        /** Reports the keys for which the next key decides whether they have keys below them. */
+        /** Reports each undecided key once {@code next} shows whether there are keys below it. */
         private void settle(ByteString next) throws EtcdException, InterruptedException {
             while (!undecided.isEmpty()) {
                 ByteString key = undecided.getFirst().getKey();

@@ -34,8 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Reads what one revision changed, by comparing ranges with the revision before. Unlike {@code prev_kv} on a range delete this
- * can be bounded, and it leaves the request as it is. Immutable.
+ * Reads the changes of one revision by comparing ranges with the previous revision. Unlike setting {@code prev_kv} on a
+ * range delete, this allows a size limit and does not alter the request. Immutable.
  */
 final class RevisionReads {
 
@@ -87,7 +87,10 @@ final class RevisionReads {
         }
     }
 
-    /** Only this request wrote at the revision, so it does not matter which branches of a transaction were taken. */
+    /**
+     * Returns the changes that the request made. No other request wrote at this revision, so there is no need to know
+     * which transaction branches ran.
+     */
     Changes changedBy(RawRequest request) throws InterruptedException {
         List<RequestOp> writes =
                 operation(request).stream().flatMap(RevisionReads::writes).toList();

@@ -24,8 +24,8 @@ final class Transaction {
     /**
      * The result of a transaction.
      *
-     * @param found the previous state of each part's key. A directory delete has a placeholder, unless it was applied
-     *     and found no keys
+     * @param found the previous state of each part's key. For a directory delete this is a placeholder, or empty if the
+     *     delete was applied and found no keys
      * @param revision the revision of the response, or the one at which the transaction was applied
      */
     record Result(boolean isApplied, List<Optional<KeyValue>> found, long revision) {}
@@ -55,7 +55,7 @@ final class Transaction {
         return new Result(isApplied, found, reply.value().getHeader().getRevision());
     }
 
-    /** Whether a response created a revision. A repeated directory delete succeeds without one. */
+    /** Whether the transaction created a revision. A repeated directory delete succeeds without creating one. */
     boolean hasChanged(Result result) {
         return result.isApplied()
                 && (!parts.stream().allMatch(TxnPart::isTree)
@@ -63,8 +63,8 @@ final class Transaction {
     }
 
     /**
-     * Searches for the revision that this transaction created: one before which all guards held, and after which all
-     * keys are as the transaction would leave them. An identical write by another client also counts.
+     * Searches for the revision that this transaction created. A revision matches if all guards held just before it and
+     * it left all keys as the transaction would. An identical write by another client also matches.
      *
      * @param sinceRevision a revision from before the transaction was sent
      * @throws EtcdException also if the revisions since then are compacted
@@ -86,7 +86,10 @@ final class Transaction {
         return Optional.empty();
     }
 
-    /** The first revision after this one that changed the key or emptied the directory; above the newest if there is none. */
+    /**
+     * Returns the first revision above {@code after} that changed the key or emptied the directory. Returns a value
+     * above {@code newest} if there is none.
+     */
     private long nextChange(TxnPart part, long after, long newest) throws EtcdException, InterruptedException {
         if (part.write() instanceof Write.DeletePrefix tree) {
             long maxRevision = tree.maxRevision().orElse(after);
@@ -115,7 +118,7 @@ final class Transaction {
         return newest + 1;
     }
 
-    /** A condition that holds from some revision on. */
+    /** A condition for binary search: once it holds at a revision, it holds at all later revisions. */
     private interface Probe {
         boolean holdsAt(long revision) throws EtcdException, InterruptedException;
     }
@@ -137,7 +140,9 @@ final class Transaction {
         return low;
     }
 
-    /** The keys before this revision, if the transaction created it. */
+    /**
+     * If the transaction created the given revision, returns the previous state of its keys; otherwise returns empty.
+     */
     private Optional<List<Optional<KeyValue>>> appliedAt(long revision) throws EtcdException, InterruptedException {
         List<RangeRequest> requests = new ArrayList<>();
         for (TxnPart part : parts) {

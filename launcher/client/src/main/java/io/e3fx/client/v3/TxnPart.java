@@ -49,7 +49,7 @@ record TxnPart(Write write, List<Compare> compares, List<RequestOp> operations) 
         };
     }
 
-    /** The transaction of these parts. If a compare fails, it reads the keys to show which. */
+    /** Combines the parts into one transaction. Its failure branch reads the keys, to show which compare failed. */
     static TxnRequest request(List<TxnPart> parts, boolean readsValues) {
         TxnRequest.Builder request = TxnRequest.newBuilder();
         for (TxnPart part : parts) {

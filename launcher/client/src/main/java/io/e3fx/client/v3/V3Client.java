@@ -58,13 +58,13 @@ import java.util.function.Consumer;
  */
 public final class V3Client implements ClusterClient, KeyHistory {
 
-    /** The endpoint of every snapshot. The name cannot be resolved (RFC 2606). */
+    /** The placeholder endpoint of snapshot clients. Its host name never resolves (RFC 2606). */
     public static final Endpoint SNAPSHOT = Endpoint.parse("http://snapshot.invalid");
 
     private final V3Calls calls;
     private final boolean ownsCalls;
 
-    /** The directories that callers were shown; {@link ChangeStream} reports their changes. */
+    /** The directories that have been listed to callers. {@link ChangeStream} reports changes to them. */
     private final Set<Key> directories;
 
     public V3Client(List<Endpoint> endpoints, ClientOptions options) {
@@ -72,8 +72,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * A read-only client of a snapshot, which opens no connection; its one endpoint is {@link #SNAPSHOT}. The caller closes the
-     * snapshot's file after the client.
+     * Creates a read-only client for a snapshot. It opens no connection, and its only endpoint is {@link #SNAPSHOT}.
+     * Close the client before closing the snapshot's file.
      *
      * @param options without credentials and without a cluster identity
      */
@@ -145,7 +145,10 @@ public final class V3Client implements ClusterClient, KeyHistory {
         return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
     }
 
-    /** Keys that reread the user's permissions before each listing of {@code top}, and report a change. */
+    /**
+     * Returns key access that reloads the user's permissions before each listing of {@code top}, and runs {@code
+     * permissionsChanged} if they have changed.
+     */
     public KeyAccess keys(Key top, Runnable permissionsChanged) {
         return new V3Keys(this, directories, Retries.brief(calls.scheduler()), Optional.of(top), permissionsChanged);
     }
@@ -176,7 +179,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
     public WatchStream follow(Key path, long since) throws EtcdException, InterruptedException {
         List<ByteRange> readable = calls.readableOf(ByteRange.below(Pairs.bytes(path.prefix())));
         if (since > 0 && readable.size() > 1) {
-            // Ranges are watched independently, so the last event of one is not a safe resume point for the others.
+            // Ranges are watched independently, so the last event of one range is not a safe resume point for the
+            // others.
             throw GrpcErrors.rejected(
                     Reason.COMPACTED,
                     "A watch on multiple ranges cannot be resumed",
@@ -221,9 +225,10 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /**
-     * Commits a Raft entry that changes no key and no revision: a transaction whose only operation is an empty transaction.
-     * Any operation but a range makes a transaction a write. It names no key, so it needs no permission, and it takes no
-     * space, so NOSPACE does not reject it. Requires etcd 3.3.
+     * Commits a Raft entry that changes no key and no revision: a transaction whose only operation is an empty
+     * transaction. etcd treats it as a write, because it contains an operation other than a range. It needs no
+     * permission because it names no key, and it works during a NOSPACE alarm because it takes no space. Requires etcd
+     * 3.3.
      */
     public void commitNoOp() throws EtcdException, InterruptedException {
         RequestOp empty = RequestOp.newBuilder()
@@ -285,14 +290,17 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 reply.endpoint());
     }
 
-    /** For a member that has just rejected Status. If it cannot serve a linearizable request, it has no quorum. */
+    /**
+     * Builds the statistics of a member that has just rejected a Status call. The member is taken to have no quorum if
+     * it cannot serve a linearizable request.
+     */
     private Reply<MemberStats> statsWithoutStatus(Endpoint member) throws EtcdException, InterruptedException {
         try {
             return stats(MemberListRequest.newBuilder().setLinearizable(true).build(), MemberStats.Role.UNTOLD);
         } catch (UnavailableException failure) {
             if (failure.attempts().stream()
                     .allMatch(attempt -> attempt.problem().contains(V3Calls.LEARNER))) {
-                // A learner serves no MemberList, so all that is known is that it responds.
+                // A learner does not serve MemberList, so we know only that it is up.
                 OptionalLong none = OptionalLong.empty();
                 return new Reply<>(
                         minimalStats("", MemberStats.Role.UNTOLD), none, none, none, Optional.empty(), member);

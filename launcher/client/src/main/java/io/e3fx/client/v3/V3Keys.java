@@ -265,7 +265,7 @@ final class V3Keys implements KeyAccess, Revisions {
         }
     }
 
-    /** Names the key by the next revision, and tries again when another write has taken that name. */
+    /** Creates a key named after the next revision, and retries if another write has taken that name. */
     private WriteOutcome append(Write write) throws EtcdException, InterruptedException {
         while (true) {
             long next = calls.call(V3Method.RANGE, calls.query()).etcdIndex().orElse(0) + 1;
@@ -278,7 +278,10 @@ final class V3Keys implements KeyAccess, Revisions {
         }
     }
 
-    /** The editor shows the result of a single write with its TTL. For a mutation that would be a request per lease. */
+    /**
+     * Adds TTLs to the event of a single write, because the editor displays them. Mutations skip this, since it would
+     * cost one request per lease.
+     */
     private Event withTtls(Write write, Event event) throws InterruptedException {
 
         long grantedSeconds = MutationLeases.grantedSeconds(write);

@@ -14,8 +14,8 @@ import java.util.Deque;
 import java.util.function.Predicate;
 
 /**
- * Searches the readable values below a directory at a bounded cost. It reads a page of each subdirectory before it reads
- * more of any, so a large one does not hide the others. Used once, by one thread.
+ * Searches the readable values below a directory at a bounded cost. It reads a page of each subdirectory in turn, so
+ * that a large subdirectory cannot use up the whole budget. Used once, by one thread.
  */
 public final class ValueSample {
 
@@ -25,23 +25,26 @@ public final class ValueSample {
         FOUND,
         /** No readable value matches. */
         ABSENT,
-        /** None of the values that were read matches, but there are more. */
+        /** No match was found, but some values were not read. */
         NOT_SEEN
     }
 
-    /** etcd walks its index to the end of a range, whatever the limit. */
+    /**
+     * Limits the server's work: for each page, etcd walks its index to the end of the range, regardless of the page
+     * limit.
+     */
     private static final long MAX_WALKED_KEYS = 3_000_000;
 
     private static final long MAX_BYTES = 16 << 20;
 
-    /** Unread keys of the directory whose prefix has this length. */
+    /** The unread range of a directory, and the length of that directory's prefix. */
     private record Rest(ByteRange range, int prefixBytes) {}
 
     private final V3Calls calls;
     private final Bounds bounds;
     private final Deque<Rest> unread = new ArrayDeque<>();
 
-    /** Sends nothing yet. */
+    /** Prepares a search without sending any request. */
     public ValueSample(V3Client client, Bounds bounds) {
         this.calls = client.calls();
         this.bounds = bounds;
@@ -75,7 +78,7 @@ public final class ValueSample {
         return Outcome.ABSENT;
     }
 
-    /** Postpones the subdirectory in which a page has ended. */
+    /** Queues the rest of the range after a page. The subdirectory in which the page ended is deferred. */
     private void continueAfter(ByteString last, Rest rest) {
         ByteRange remaining = rest.range().startingAt(ByteRange.after(last));
         int separator = Pairs.bytes(last).indexOf(calls.separator(), Math.max(1, rest.prefixBytes()));

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Revision 2 is compacted, 4 puts five large keys, and 5 deletes one. */
+/** The test snapshot is compacted at revision 2. Revision 4 puts five large keys, and revision 5 deletes one key. */
 class SnapshotClientTest {
     private SnapshotFile file;
     private V3Client client;
@@ -68,7 +68,7 @@ class SnapshotClientTest {
     }
 
     @Test
-    void hasTheWholeHistorySinceTheCompaction() throws Exception {
+    void returnsAllChangesSinceCompaction() throws Exception {
         List<Event> events = new ArrayList<>();
         Coverage coverage = client.past(Key.of("/large"), Watch.Scope.SUBTREE, 100, events::add);
 

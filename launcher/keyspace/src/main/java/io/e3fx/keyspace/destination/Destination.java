@@ -20,15 +20,15 @@ public interface Destination {
     /**
      * The current state of a plan's targets.
      *
-     * @param directories those that the source or the destination stores; empty from v3 to v3
+     * @param directories the directories that the source or the destination stores; empty if both use v3
      * @param unreadable the ranges with targets that the user may not read
      */
     record Targets(List<PlanItem<KeyEntry>> puts, List<PlanItem<KeyNode>> directories, List<KeyRange> unreadable) {}
 
     /**
-     * What a run does with the keys of a plan.
+     * The keys of a plan, divided into those that are written and those that are skipped.
      *
-     * @param ttl gives the TTL of a source's copy; absent if it has expired
+     * @param ttl returns the TTL for the copy of a source key; empty if the source has expired
      */
     record Puts(
             List<PlanItem<KeyEntry>> sent,
@@ -42,13 +42,18 @@ public interface Destination {
     /** Finds the targets that exist or cannot be written. */
     Targets read(List<PlanSource> sources) throws EtcdException, InterruptedException;
 
-    /** Counts the keys that a prefix delete would remove. An exception of {@code progress} ends the read. */
+    /**
+     * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.
+     */
     int count(Key path, IntConsumer progress) throws EtcdException, InterruptedException;
 
-    /** Returns the writes that the directories need in addition to the puts, and reports those that cannot be copied. */
+    /**
+     * Returns the writes that the directories need in addition to the puts, and reports the directories that cannot be
+     * copied.
+     */
     List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip);
 
-    /** Why a write was not applied; absent if it has become unnecessary. */
+    /** Returns why a write was not applied; empty if the write is no longer needed. */
     default Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
         return Optional.of(MutationTask.failure(failed, wanted));
     }

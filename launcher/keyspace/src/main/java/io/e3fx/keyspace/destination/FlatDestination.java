@@ -26,7 +26,7 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
     /** etcd's default {@code --max-txn-ops}. */
     private static final int BATCH_KEYS = 128;
 
-    /** The values that a plan replaces stay in memory with it. */
+    /** Limits the total size of the values that a plan overwrites, because the plan keeps them in memory. */
     private static final long MAX_EXISTING_BYTES = 256L << 20;
 
     private static final int BAD_REQUEST = 400;
@@ -70,7 +70,10 @@ public record FlatDestination(KeyAccess keys, Revisions revisions) implements De
         return Math.toIntExact(revisions.count(path));
     }
 
-    /** A prefix needs no write, but cannot keep the TTL of a v2 directory. */
+    /**
+     * Returns no writes, because a v3 directory is only a prefix. For the same reason, the TTL of a v2 directory cannot
+     * be copied.
+     */
     @Override
     public List<Step> directorySteps(List<PlanItem<KeyNode>> directories, Puts puts, Consumer<TaskFailure> skip) {
         directories.stream()

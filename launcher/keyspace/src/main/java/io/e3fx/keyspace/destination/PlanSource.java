@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** The entries at and below {@code top}, which a plan writes to {@code target}. Immutable. */
 public record PlanSource(Subtree subtree, Key top, Key target) {
-    /** The item for an entry, before its target is read. */
+    /** Creates the plan item for an entry whose target has not been read yet. */
     public <S extends KeyNode> PlanItem<S> item(S entry) {
         return new PlanItem<>(entry, entry.key().moved(top, target), PlanItem.TargetState.FREE);
     }

@@ -166,8 +166,8 @@ final class CsvFile {
         }
 
         /**
-         * Quotes make even a blank cell a key, as in our export, where the key that equals the prefix has an empty name. An
-         * empty cell does not count in a row that quotes every cell.
+         * Whether quotes mark the cell as a key even if it is blank. Our export writes a quoted empty name for the key
+         * that equals the prefix. If every cell of the row is quoted, an empty cell is not a key.
          */
         boolean isQuotedKey(int column) {
             return quotedColumns.contains(column) && (!cell(column).isEmpty() || quotedColumns.size() < cells.size());
@@ -192,7 +192,8 @@ final class CsvFile {
         } catch (CsvParseException _) {
             throw new InvalidFileException(Fault.UNCLOSED, handler.buildRecord().line());
         }
-        // FastCSV accepts a quote that is never closed. Its cell then contains the empty line that was appended.
+        // Detect an unclosed quote, which FastCSV accepts: the quoted cell then swallows the empty line that was
+        // appended to the text.
         Row last = rows.getLast();
         int open = last.cells().size() - 1;
         if (!last.cell(open).isEmpty()) {

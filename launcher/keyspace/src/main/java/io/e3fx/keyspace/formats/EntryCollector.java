@@ -14,7 +14,7 @@ final class EntryCollector {
     private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = new Losses.Collector();
 
-    /** Adds the entry that starts in this line; the entries of a folder have line 0. */
+    /** Adds an entry that starts on the given line. The line is 0 for an entry that was read from a folder. */
     void add(FileEntry entry, int line) throws InvalidFileException {
         if (!names.add(entry.name())) {
             throw new InvalidFileException(Fault.DUPLICATE_KEY, entry.name().toString(), line);

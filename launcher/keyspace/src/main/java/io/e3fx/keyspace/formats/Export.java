@@ -32,15 +32,15 @@ public record Export(FileFormat format, char separator, Spool entries, int keyCo
     /** The beginning of the file, without its byte-order mark. */
     public String preview() throws IOException {
         StringWriter out = new StringWriter();
-        // One character may be the byte-order mark.
+        // Allow one extra character for the byte-order mark.
         write(out, () -> out.getBuffer().length() > MAX_PREVIEW_CHARACTERS + 1, _ -> {});
         String text = out.toString().replaceFirst("^\uFEFF", "");
         return text.length() > MAX_PREVIEW_CHARACTERS ? text.substring(0, MAX_PREVIEW_CHARACTERS) + "\u2026" : text;
     }
 
     /**
-     * Writes beside the target and renames the result, so a failure or an interruption leaves the target as it was. Only
-     * its owner can read the result.
+     * Writes to a temporary location next to the target and then renames it, so that a failure or an interruption
+     * leaves the target unchanged. Only the current user can read the result.
      *
      * @param place a file, which is replaced, or a folder, which must not exist
      * @param progress receives the number of keys so far

@@ -25,10 +25,15 @@ public final class ExportAdapter {
     private final Pattern separated;
     private final Losses.Collector losses;
 
-    /** The directories of the last entry in a nested file, each with the position of its first entry. */
+    /**
+     * For nested formats: the ancestor directories of the previous entry, each with the position of its first entry.
+     */
     private final List<Level> levels = new ArrayList<>();
 
-    /** Keys with a leading separator form the directory "", the only one whose keys may not be contiguous. */
+    /**
+     * The position of the first key with a leading separator. Such keys form the directory "", which is the only
+     * directory whose keys can be non-contiguous.
+     */
     private OptionalInt firstWithLeadingSeparator = OptionalInt.empty();
 
     private int count;

@@ -23,7 +23,10 @@ import java.util.function.IntConsumer;
  */
 public final class ExportSource implements Scan.Sink, AutoCloseable {
 
-    /** Added to the rank of a directory's own key, which comes after its other keys. */
+    /**
+     * Added to the rank of a key that has the same name as its directory, so that it sorts after the directory's other
+     * keys.
+     */
     private static final long OWN_RANK = 1L << Integer.SIZE;
 
     private final List<Key> selection;
@@ -85,7 +88,10 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
         progress.accept(++count);
     }
 
-    /** Inverted bytes sort siblings in reverse, and still sort a directory before its subdirectories. */
+    /**
+     * Returns the sort key. Inverting the bytes reverses the order of siblings, but keeps a directory before its
+     * subdirectories.
+     */
     private Bytes order(Key key) {
         while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
             selected++;
@@ -142,7 +148,10 @@ public final class ExportSource implements Scan.Sink, AutoCloseable {
         }
     }
 
-    /** In the root, the leading separator is dropped only if all keys have it. */
+    /**
+     * Returns the prefix to strip from the keys. When the root is exported, the leading separator is stripped only if
+     * all keys have it.
+     */
     private Bytes prefix() {
         Key directory = selection.size() == 1 && !isOneKey ? selection.getFirst() : commonDirectory();
         return directory.isRoot() && haveLeadingSeparator ? Bytes.of(String.valueOf(separator)) : directory.prefix();

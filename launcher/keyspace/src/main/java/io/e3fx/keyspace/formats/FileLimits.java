@@ -8,7 +8,7 @@ public final class FileLimits {
     /** The maximum length of a text file, which equals the limit of the syntax check. */
     static final int MAX_CHARACTERS = Formats.MAX_CHARACTERS;
 
-    /** Also the maximum number of keys in a plan. */
+    /** The maximum number of keys in a file, and also in a plan. */
     public static final int MAX_KEYS = 10_000;
 
     private FileLimits() {}

@@ -61,7 +61,8 @@ public final class KeyFiles {
     }
 
     private static List<Path> list(Path folder) throws InvalidFileException {
-        // Skipped files and empty folders yield no keys, so a truncated list need not exceed the key limit later.
+        // Fail on an overlong list instead of truncating it. Skipped files and empty folders yield no keys, so the key
+        // limit might not catch the truncation later.
         int maxFiles = 2 * FileLimits.MAX_KEYS;
         try (Stream<Path> inside = Files.list(folder)) {
             List<Path> files = inside.limit(maxFiles + 1L).sorted().toList();

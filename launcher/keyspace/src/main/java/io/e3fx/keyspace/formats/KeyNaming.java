@@ -32,7 +32,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     /**
      * The keys of a file.
      *
-     * @param mayOmit tests whether a key that the subtree lacks may still exist at the file's origin
+     * @param mayOmit tests whether a key that is missing from the file may still exist in the cluster that it was
+     *     exported from
      */
     public record Wanted(Subtree subtree, Predicate<Key> mayOmit, Losses losses) {}
 
@@ -82,8 +83,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
     }
 
     /**
-     * Absolute keys keep their names if all are in the directory. Otherwise they move into it, without doubling the
-     * separator.
+     * Returns the prefix to prepend to absolute keys. If all keys are already in the directory, they keep their names.
+     * Otherwise they are moved into it, without doubling the separator.
      */
     private Bytes beforeWholeKeys(FileContents contents, Bytes prefix, Key top) {
         List<Bytes> names = contents.entries().stream().map(FileEntry::name).toList();

@@ -30,6 +30,9 @@ public enum Loss {
     ESCAPES,
     /** Git or Finder metadata is skipped. */
     METADATA,
-    /** The file has only part of a range. The count is that of the range; the only name is the number of keys in the file. */
+    /**
+     * The file contains only part of a range. For this kind of loss, the count is the number of keys in the whole
+     * range, and the single "name" holds the number of keys in the file.
+     */
     PARTIAL
 }

@@ -44,7 +44,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
     private final List<Run> runs = new ArrayList<>();
     private long bufferedBytes;
 
-    /** Not a channel, which an interrupted reader would close for all others. */
+    /** A file channel would not work here, because interrupting one reader would close it for all readers. */
     private @Nullable RandomAccessFile file;
 
     private @Nullable Path undeleted;
@@ -83,7 +83,10 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         bufferedBytes = 0;
     }
 
-    /** Deletes the file at once where the system allows that, so that a crash leaves no values behind. */
+    /**
+     * Opens the temporary file. Where the operating system allows it, the file is unlinked at once, so that a crash
+     * leaves no values on disk.
+     */
     private RandomAccessFile open() throws IOException {
         Path path = Files.createTempFile("e3fx-export", ".tmp");
         RandomAccessFile opened = new RandomAccessFile(path.toFile(), "rw");
@@ -162,7 +165,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         }
     }
 
-    /** The next item of a run. Its value stays on disk until the item is taken. */
+    /** Points to the next item of a sorted run. The item's value stays on disk until the item is consumed. */
     private static final class Cursor {
         private final DataInputStream in;
         private int remaining;
@@ -189,7 +192,7 @@ final class Spool implements Iterable<Spool.Item>, AutoCloseable {
         }
     }
 
-    /** Reads a shared file from an offset of its own. */
+    /** A stream over the shared file that keeps its own read position. */
     private static final class Section extends InputStream {
         private final RandomAccessFile file;
         private long offset;

@@ -7,12 +7,13 @@ import java.util.Iterator;
 import java.util.Locale;
 
 /**
- * Makes any number of names unique by appending underscores. Names can collide only if they are equal without their trailing
- * underscores, so sorting by that stem replaces a set of all names. Confined to one thread.
+ * Makes any number of names unique by appending underscores. Names can collide only if they are equal without their
+ * trailing underscores, so sorting by that stem finds all collisions without keeping every name in memory. Confined to
+ * one thread.
  */
 final class UniqueNames implements AutoCloseable {
 
-    /** The names of n colliding keys take n * n / 2 bytes. */
+    /** Limits the output size: the suffixes of n colliding keys take n * n / 2 bytes in total. */
     static final int MAX_SUFFIX_LENGTH = 10_000;
 
     /**
@@ -28,10 +29,10 @@ final class UniqueNames implements AutoCloseable {
     private final FileFormat format;
     private final char separator;
 
-    /** Ordered by stem, with the trailing underscores as the name. */
+    /** The requested names, sorted by stem. Each entry's name holds only the trailing underscores. */
     private final Spool claims = new Spool();
 
-    /** Ranked by position, then by the length of the suffix. */
+    /** The assigned suffixes, sorted by the key's position and then by suffix length. */
     private final Spool suffixes = new Spool();
 
     private Iterator<Spool.Item> resolved = Collections.emptyIterator();
@@ -43,7 +44,10 @@ final class UniqueNames implements AutoCloseable {
         this.separator = separator;
     }
 
-    /** The underscore, or a hyphen where an underscore would separate directories. */
+    /**
+     * Returns the character to append to names: an underscore, or a hyphen if the underscore is the directory
+     * separator.
+     */
     static char filler(FileFormat format, char separator) {
         return format.isTree() && separator == '_' ? '-' : '_';
     }
@@ -110,7 +114,9 @@ final class UniqueNames implements AutoCloseable {
         resolved = suffixes.iterator();
     }
 
-    /** How many underscores the next name needs, in the order of the claims. */
+    /**
+     * Returns the number of underscores to append to the next name. Names come in the order in which they were claimed.
+     */
     int nextSuffixLength() {
         return (int) resolved.next().rank();
     }

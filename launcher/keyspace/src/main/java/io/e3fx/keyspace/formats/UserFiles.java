@@ -31,7 +31,7 @@ public final class UserFiles {
     public static String fileName(String called) {
         String name = called.replaceAll(UNFIT, "_").replaceFirst(DEVICE, "$1_");
         if (isMetadata(name)) {
-            // An import would skip it.
+            // A folder import would skip a file with this name as metadata.
             return name + "_";
         }
         if (name.isBlank() || name.matches("\\.{1,2}")) {
@@ -59,7 +59,10 @@ public final class UserFiles {
         }
     }
 
-    /** Names the cause of a failed read, which the most common exceptions omit from their message. */
+    /**
+     * Converts a read failure to an exception that states the cause, which the messages of the most common I/O
+     * exceptions omit.
+     */
     public static InvalidFileException unreadable(Path file, IOException failure) {
         return switch (failure) {
             case NoSuchFileException _ -> new InvalidFileException(Fault.NOT_FOUND, file);

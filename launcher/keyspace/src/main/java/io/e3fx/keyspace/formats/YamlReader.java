@@ -43,7 +43,7 @@ final class YamlReader {
 
     private record Member(String name, int line, Node value) {}
 
-    /** Hides merge keys from the library, which never finishes a mapping that is merged into itself. */
+    /** Hides merge keys from the YAML library, which loops forever on a mapping that is merged into itself. */
     private static final class UnmergedComposer extends Composer {
         UnmergedComposer(String text) {
             super(SETTINGS, new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text)));
@@ -69,7 +69,7 @@ final class YamlReader {
         try {
             root = new UnmergedComposer(text).getSingleNode();
         } catch (ComposerException e) {
-            // The syntax check has ruled out the other cause, an undefined alias.
+            // The cause must be a second document, because the syntax check has already ruled out an undefined alias.
             throw new InvalidFileException(Fault.DOCUMENTS, line(e.getProblemMark()));
         }
         if (root.isEmpty() || !(root.get() instanceof MappingNode mapping)) {
@@ -98,7 +98,10 @@ final class YamlReader {
         }
     }
 
-    /** Applies merge keys, which are shallow: the mapping's own names win, then those of the earlier source. */
+    /**
+     * Applies merge keys without recursing into values. The mapping's own entries take precedence, and an earlier
+     * merged mapping takes precedence over a later one.
+     */
     private List<Member> members(MappingNode mapping, int depth) throws InvalidFileException {
         checkBounds(mapping, depth);
         List<Member> own = new ArrayList<>();

@@ -22,7 +22,7 @@ public sealed interface DeleteCount {
     /** A lower bound on the number of keys and subdirectories. */
     record AtLeast(int entries) implements DeleteCount {}
 
-    /** etcd rejects a range as a whole if the user may not read a part of it. */
+    /** The user may not read part of the directory, so etcd rejects the whole range. */
     record PartlyUnreadable(Key directory, KeyRange first) implements DeleteCount {}
 
     /** Blocks. Stops at the first directory that cannot be counted exactly. */
@@ -44,7 +44,10 @@ public sealed interface DeleteCount {
         return new Exact(keys, directories, isUndoable);
     }
 
-    /** Counts a directory. If it is small enough to undo, keys written after the revision are excluded. Blocks. */
+    /**
+     * Counts the keys in a directory. If the directory is small enough for its delete to be undone, keys written after
+     * {@code maxRevision} are not counted. Blocks.
+     */
     private static DeleteCount of(KeyAccess keys, Key directory, long maxRevision)
             throws EtcdException, InterruptedException {
         Subtree.Bounds undoable = JournalLimits.defaults().captured();
@@ -57,7 +60,7 @@ public sealed interface DeleteCount {
                     ? new Exact(Math.toIntExact(revisions.get().count(directory)), 0, false)
                     : new AtLeast(tooLarge.count() - 1);
         }
-        // A permission on a prefix omits the key with the directory's name, and so does the delete.
+        // Ignore the key that has the directory's name: neither a prefix permission nor the delete covers it.
         Optional<KeyRange> unreadable = subtree.unreadable().stream()
                 .filter(range -> !range.contains(directory))
                 .findFirst();

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/** Reads local files and folders as the wanted entries of an import. Not thread-safe. */
+/** Reads local files and folders into the entries that an import will write. Not thread-safe. */
 public final class FileImportPlanner {
 
     /** Folders nested more deeply are unlikely to be meant for import, and are skipped. */
@@ -35,7 +35,7 @@ public final class FileImportPlanner {
     private int count;
     private long bytes;
 
-    /** Ignores dropped files beyond the limit on the number of files. */
+    /** Creates a planner for drag-and-dropped files. Files beyond the maximum count are ignored. */
     public FileImportPlanner(List<Path> dropped, OperationLimits limits) {
         this.limits = limits;
         for (Path file : dropped) {

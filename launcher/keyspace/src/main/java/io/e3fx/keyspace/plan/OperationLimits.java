@@ -20,7 +20,9 @@ public record OperationLimits(Subtree.Bounds planned, int requestsInFlight, int 
         }
     }
 
-    /** 10,000 nodes with 16 MiB, 4 requests in flight, 500 files of 1 MiB. */
+    /**
+     * Returns the default limits: 10,000 nodes and 16 MiB per plan, 4 requests in flight, and 500 files of 1 MiB each.
+     */
     public static OperationLimits defaults() {
         return new OperationLimits(new Subtree.Bounds(FileLimits.MAX_KEYS, 16L << 20), 4, 500, 1 << 20);
     }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param sources what a transfer has read, for its preview; empty for other plans
  * @param puts the keys to put; a move deletes each source together with its put
- * @param directories those that the source or the destination stores; empty from v3 to v3
+ * @param directories the directories that the source or the destination stores; empty if both use v3
  * @param deletes the guarded deletes of keys and prefixes that follow the puts
  * @param deleteCount absent until the plan is {@linkplain #counted counted}
  * @param readAt when the sources were read, for computing remaining TTLs
@@ -65,7 +65,7 @@ public record Plan(
         liveLeases = Set.copyOf(liveLeases);
     }
 
-    /** Creates deleted keys again, unless they exist. */
+    /** Returns a plan that recreates deleted keys, except those that exist again. */
     public static Plan restoring(List<KeyEntry> keys, Instant now) {
         List<PlanItem<KeyEntry>> puts = keys.stream()
                 .map(key -> new PlanItem<>(key, key.key(), TargetState.FREE))
@@ -115,7 +115,7 @@ public record Plan(
                 new Unreadable(unreadable.source(), ranges, unreadable.hasHiddenKeys(), unreadable.files()));
     }
 
-    /** Creates or overwrites only the given targets, and then deletes the given keys. */
+    /** Returns a plan that creates or overwrites only the given targets, and then deletes the given keys. */
     Plan only(Set<Key> targets, List<KeyEntry> deleted) {
         List<PlanItem<KeyEntry>> selected = writable(puts, targets);
         Set<Key> above = selected.stream()
@@ -140,7 +140,10 @@ public record Plan(
                 .toList();
     }
 
-    /** The keys of the destination that are neither a target nor in the way of a directory. */
+    /**
+     * Returns the destination's keys that do not appear in the plan, either as a target or as a key that blocks a
+     * directory.
+     */
     List<KeyEntry> unlisted(Subtree destination) {
         Set<Bytes> listed = Stream.concat(
                         puts.stream(), directories.stream().filter(item -> item.place() == TargetState.BLOCKED))
@@ -176,7 +179,7 @@ public record Plan(
         return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).and(deleted);
     }
 
-    /** Counts the keys whose lease does not exist at the destination, so that they get a TTL that no client renews. */
+    /** Counts the keys whose lease does not exist at the destination. Their copies get a TTL that no client renews. */
     public int unrenewedCount() {
         return switch (kind) {
             case MOVE, COPY, RESTORE -> 0;
@@ -187,7 +190,7 @@ public record Plan(
         };
     }
 
-    /** The lease of each key that has one and would be written. */
+    /** Returns the lease IDs of the leased keys that would be written. */
     static Stream<Long> writtenLeases(List<PlanItem<KeyEntry>> puts) {
         return puts.stream()
                 .filter(item -> item.place() == TargetState.FREE || item.place() == TargetState.TAKEN)

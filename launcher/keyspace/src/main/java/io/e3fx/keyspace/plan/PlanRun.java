@@ -82,7 +82,7 @@ public final class PlanRun implements Job {
             }
         }
         boolean isMove = plan.kind() == Transfer.Kind.MOVE;
-        // If a target is also a source, write it after it has been moved away, and only if that succeeded.
+        // If a target key is also a source, overwrite it only after its old value has been moved successfully.
         Set<Bytes> vacated = isMove && task.hasTransactions()
                 ? plan.puts().stream().map(item -> item.source().key().bytes()).collect(Collectors.toSet())
                 : Set.of();
@@ -90,7 +90,7 @@ public final class PlanRun implements Job {
                         item -> vacated.contains(item.target().bytes())
                                 ? item.target().bytes().size()
                                 : 0)
-                // Remaining TTLs are computed once, so write the shortest first.
+                // Remaining TTLs are computed only once, so write the keys with the shortest TTL first.
                 .thenComparing(item ->
                         item.source().lease() == 0 ? item.source().expiration().orElse(Instant.MAX) : Instant.MAX));
         Destination.Puts puts = new Destination.Puts(sent, skipped, isMove, source -> ttl(source, now));
@@ -134,13 +134,17 @@ public final class PlanRun implements Job {
                                 : new TaskFailure.Expired(source.key()));
     }
 
-    /** The lease or TTL of a copy; absent if the TTL is unknown or has expired since it was read. */
+    /**
+     * Returns the lease or TTL for the copy of a key; empty if the source's TTL is unknown or has run out since it was
+     * read.
+     */
     private Optional<Ttl> ttl(KeyNode source, Instant now) {
         if (source.lease() != 0) {
             return switch (plan.kind()) {
                 case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
                 case RESTORE -> Optional.of(new Ttl.FormerLease(source.lease()));
-                // Its owner may be renewing the lease, so the time since it was read is not subtracted.
+                // A client may still be renewing the source's lease, so do not subtract the time since the TTL was
+                // read.
                 case IMPORT, FROM_SNAPSHOT ->
                     plan.liveLeases().contains(source.lease())
                             ? Optional.of(new Ttl.OnLease(source.lease()))
@@ -164,7 +168,10 @@ public final class PlanRun implements Job {
         }
     }
 
-    /** A prefix that was written to after the preview is deleted key by key instead. */
+    /**
+     * Applies the deletes. If keys under a prefix were written after the preview, that prefix is deleted key by key
+     * instead.
+     */
     private void delete(List<Write> deletes, MutationTask task) {
         List<Write.DeletePrefix> modified = new ArrayList<>();
         task.apply(deletes.stream().map(Group::of).toList(), keyCounts(deletes, task), failed -> {
@@ -201,7 +208,10 @@ public final class PlanRun implements Job {
         return counts;
     }
 
-    /** Returns deletes for the unchanged keys of a prefix, if it fits in a plan. Reports changed keys as failures. */
+    /**
+     * Returns one delete for each unchanged key under a prefix, provided that the keys fit within the plan limits.
+     * Reports changed keys as failures.
+     */
     private List<Write> split(Write.DeletePrefix prefix, MutationTask task) {
         List<KeyEntry> current = currentKeys(prefix.key(), task);
         if (!current.isEmpty()) {
@@ -218,7 +228,7 @@ public final class PlanRun implements Job {
         return deletes;
     }
 
-    /** Reads the keys of a modified prefix, or reports why there are none. */
+    /** Reads the keys under a modified prefix. If that yields no keys, reports the reason. */
     private List<KeyEntry> currentKeys(Key path, MutationTask task) {
         try {
             List<KeyEntry> current = Subtree.read(keys, path, limits.planned(), _ -> checkRunning(task))
@@ -246,7 +256,10 @@ public final class PlanRun implements Job {
         return new TaskFailure.Changed(node.key(), Optional.empty(), Optional.of(node));
     }
 
-    /** Ends a read. Cancelling a task does not interrupt it, because that would leave the outcome of a write unknown. */
+    /**
+     * Aborts a read by throwing if the task was stopped or cancelled. Cancellation does not interrupt the thread,
+     * because that could leave the outcome of a write unknown.
+     */
     private static void checkRunning(MutationTask task) {
         if (task.isOver()) {
             throw new CancellationException();

@@ -34,8 +34,8 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /**
- * Compares wanted entries with the current entries of a keyspace. Never writes. All methods block, and throw {@link
- * TooLargeException} if the keys exceed the limits. Immutable.
+ * Builds plans by comparing the desired entries with the current entries of a keyspace. Never writes. All methods
+ * block, and throw {@link TooLargeException} if the keys exceed the limits. Immutable.
  */
 public final class Planner {
     /** Whether a comparison includes keys that exist only at the destination. */
@@ -61,7 +61,10 @@ public final class Planner {
                 .orElseGet(() -> new V2Destination(keys));
     }
 
-    /** Whether the path of a read does not exist. A name with lost bytes is not found either, although it exists. */
+    /**
+     * Whether a read failed because its path does not exist. "Not found" does not prove this for a name with
+     * replacement characters, which may stand for an existing non-UTF-8 name.
+     */
     public static boolean isMissing(EtcdException failure) {
         return failure.is(EtcdException.Reason.NOT_FOUND) && !LostBytes.areIn(Bytes.of(failure.details()));
     }
@@ -183,7 +186,7 @@ public final class Planner {
                 scope);
     }
 
-    /** Compares a directory of any keyspace with its target in this one. */
+    /** Compares a directory in the source keyspace with the target directory in this keyspace. */
     public Differences compareDirectory(KeyAccess source, Transfer.Kind kind, Transfer.Route route, Scope scope)
             throws EtcdException, InterruptedException {
         Subtree wanted = read(source, route.source(), bounds, _ -> {});

@@ -19,17 +19,23 @@ public record Transfer(Kind kind, List<Route> routes) {
         RESTORE,
         /** A copy from another cluster, API or file, whose paths and lease IDs are unrelated to the destination's. */
         IMPORT,
-        /** A copy from a snapshot: a key keeps its lease if that exists here, and otherwise gets a new one. */
+        /**
+         * A copy from a snapshot. A key keeps its lease if the lease exists at the destination, and otherwise gets a
+         * new lease.
+         */
         FROM_SNAPSHOT
     }
 
     /** A source key or subtree, and its new path. */
     public record Route(Key source, Key target) {
 
-        /** Whether a key at or below the target may be the copy of a key in these ranges of the source. */
+        /**
+         * Whether the source of the given target key may lie in one of the ranges. The key must be at or below the
+         * target.
+         */
         public boolean mayComeFrom(Key key, List<KeyRange> ranges) {
             Key origin = key.moved(/* source= */ target, /* target= */ source);
-            // These mappings give several source keys the same target.
+            // In these cases several source keys can map to the same target, so the origin is uncertain.
             boolean isAmbiguous = source.isRoot() != target.isRoot() || source.separator() != target.separator();
             return ranges.stream().anyMatch(range -> isAmbiguous || range.contains(origin));
         }
@@ -80,7 +86,10 @@ public record Transfer(Kind kind, List<Route> routes) {
         return roots;
     }
 
-    /** Returns why the transfer is impossible, if it is. Unlike a directory, a key may move below its own name. */
+    /**
+     * Returns why the transfer is impossible; empty if it is possible. A key may move below its own name ({@code /a} to
+     * {@code /a/b}), but a directory may not.
+     */
     public Optional<Fault> fault(Predicate<Key> isDirectory) {
         Set<Key> targets = new HashSet<>();
         for (Route route : routes) {

@@ -62,13 +62,15 @@ public final class TtlRequests {
      */
     public record Expiring(Optional<KeyNode> first, boolean hasUnread) {
 
-        /** False only if all of the selection is known to be permanent. */
+        /**
+         * Whether the selection may contain an expiring key. False only if all selected keys are known not to expire.
+         */
         public boolean isPossible() {
             return first.isPresent() || hasUnread;
         }
     }
 
-    /** Reads the paths until one has a TTL or a lease, {@link #MAX_PROBED_PATHS} at most. Blocks. */
+    /** Reads up to {@link #MAX_PROBED_PATHS} paths, stopping at the first that has a TTL or a lease. Blocks. */
     public static Expiring firstExpiring(KeyAccess keys, List<Key> paths) throws EtcdException, InterruptedException {
         int count = Math.min(paths.size(), MAX_PROBED_PATHS);
         for (int i = 0; i < count; i++) {

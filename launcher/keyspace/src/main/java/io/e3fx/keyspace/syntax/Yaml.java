@@ -70,7 +70,8 @@ final class Yaml implements FormatRules {
             return new FormatCheck.Valid();
         } catch (MarkedYamlEngineException failure) {
             String problem = String.valueOf(failure.getProblem());
-            // A missing colon or closing quote is noticed lines later; the context marks where the token starts.
+            // The parser notices a missing colon or closing quote only several lines later. The exception's context
+            // mark shows where the token starts.
             boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
             return (isUnfinished ? failure.getContextMark() : failure.getProblemMark())
                     .map(mark -> new FormatCheck.Invalid(

@@ -20,12 +20,12 @@ public record KeyTally(Map<Effect, Integer> counts) {
     /** The effects on a key, in display order. */
     public enum Effect {
         MOVE,
-        /** A moved key replaces another one. */
+        /** A moved key overwrites an existing key. */
         REPLACE,
         CREATE,
         UPDATE,
         DELETE,
-        /** A directory is deleted with an unknown number of keys. */
+        /** A directory that contains an unknown number of keys is deleted. */
         DELETE_TREE,
         /** A v2 directory itself is written. Displayed only if there is no other effect. */
         DIRECTORY
@@ -65,7 +65,10 @@ public record KeyTally(Map<Effect, Integer> counts) {
         };
     }
 
-    /** One put and one delete that are applied together move a key, and may replace another one. */
+    /**
+     * Returns the tally for writes that are applied as one group. One put plus one delete counts as a move, and also as
+     * a replacement if the put overwrites a key.
+     */
     public KeyTally asGroup() {
         boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;
         return isMove ? of(Effect.MOVE, 1).and(of(Effect.REPLACE, count(Effect.UPDATE))) : this;

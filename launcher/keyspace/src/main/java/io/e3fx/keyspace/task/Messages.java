@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.task;
 
-/** The texts of the calling program, in the user's language. */
+/** Supplies the calling program's localized messages. */
 @FunctionalInterface
 public interface Messages {
     /** Returns the named text with its placeholders filled in. */

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Applies the mutations of a task and keeps its report. With transactions a step is a group, such as one moved key;
- * without them it is a write. Thread-safe.
+ * Applies the mutations of a task and builds its report. Progress is counted in steps. If the store has transactions, a
+ * step is a group of writes, such as the move of one key; otherwise it is a single write. Thread-safe.
  */
 public final class MutationTask {
 
@@ -59,7 +59,7 @@ public final class MutationTask {
         apply(groups, treeKeyCounts, notDone, _ -> {});
     }
 
-    /** Also reports the applied writes of each request. */
+    /** Adds and applies the groups, and also reports the applied writes after each request. */
     public void apply(
             List<Group> groups,
             Map<Key, Integer> treeKeyCounts,

@@ -32,7 +32,7 @@ public sealed interface TaskFailure {
         public enum Reason {
             /** v2: a key exists where a directory is needed. */
             KEY,
-            /** v2: a directory exists, or is needed, where the key would be. */
+            /** v2: the key's path is taken by an existing directory, or by a directory that the plan needs. */
             DIRECTORY,
             /** v2 would store the key under another name. */
             NAME,

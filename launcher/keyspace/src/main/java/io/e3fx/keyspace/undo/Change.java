@@ -125,7 +125,7 @@ public record Change(
         return direction == Journal.Direction.UNDO ? before : after;
     }
 
-    /** How a confirmation counts the undo or redo. */
+    /** Returns the effect of undoing or redoing this change, as counted in the confirmation. */
     KeyTally.Effect effect(Journal.Direction direction) {
         if (DirectoryChange.of(before, after) != DirectoryChange.NONE) {
             return KeyTally.Effect.DIRECTORY;

@@ -55,7 +55,7 @@ public final class Journal {
         return position < 0 ? Optional.empty() : Optional.of(entries.get(position));
     }
 
-    /** Returns the newest entry with a change that is still applied and has not failed to undo. */
+    /** Returns the newest entry that has a change left to undo. Changes whose undo has failed do not count. */
     public Optional<JournalEntry> nextUndo() {
         for (int i = entries.size() - 1; i >= 0; i--) {
             if (entries.get(i).hasAny(JournalEntry.State.DONE)) {

@@ -81,7 +81,7 @@ public record JournalEntry(long number, TaskLabel label, PVector<Item> items, in
         return items.getLast().change().at();
     }
 
-    /** Whether one of its changes has this state. */
+    /** Whether any change in this entry has the given state. */
     public boolean hasAny(State state) {
         return switch (state) {
             case DONE -> undoneCount + rejectedCount < items.size();

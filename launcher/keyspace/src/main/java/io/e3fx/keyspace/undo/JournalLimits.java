@@ -18,7 +18,10 @@ public record JournalLimits(int maxEntries, long maxCharacters, Subtree.Bounds c
         }
     }
 
-    /** 1,000 entries, 32 million characters, 10,000 keys or 16 MiB of a removed directory. */
+    /**
+     * Returns the default limits: 1,000 entries, 32 million characters, and 10,000 keys or 16 MiB per deleted
+     * directory.
+     */
     public static JournalLimits defaults() {
         return new JournalLimits(1000, 32L << 20, new Subtree.Bounds(10_000, 16L << 20));
     }

@@ -37,8 +37,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The keys of a cluster, with every write in the journal. The contents of a deleted directory are read, within bounds, so that
- * they can be restored: in v3 from the revision before the delete, in v2 before it is sent. Thread-safe.
+ * A {@link KeyAccess} that records every write in the undo journal. The contents of a deleted directory are captured,
+ * up to a limit, so that they can be restored. In v3 they are read from the revision before the delete; in v2 they are
+ * read before the delete is sent. Thread-safe.
  */
 public final class JournaledKeys implements KeyAccess {
 
@@ -60,14 +61,14 @@ public final class JournaledKeys implements KeyAccess {
     private final Consumer<? super Event> silent;
     private final OwnWrites own;
 
-    /** Absent if each write or mutation gets an entry of its own. */
+    /** The entry that records all writes; empty if each write or mutation gets a separate entry. */
     private final Optional<Target> target;
 
     /**
-     * Writes through to these keys.
+     * Wraps the given keys.
      *
-     * @param silent receives the changes that a watch of the root does not report, which are refreshes and hidden keys, on
-     *     the thread that wrote
+     * @param silent receives, on the writing thread, the changes that a watch of the root does not report: TTL
+     *     refreshes and changes to hidden keys
      * @param own receives every change before the journal does
      */
     public JournaledKeys(
@@ -214,7 +215,10 @@ public final class JournaledKeys implements KeyAccess {
         }
     }
 
-    /** A transaction may write nothing, and then reports the revision of somebody else's change. */
+    /**
+     * Whether a v3 request changed any key. A transaction that writes nothing still reports a revision, but that
+     * revision belongs to an unrelated change.
+     */
     private static boolean isWrittenByV3(RawRequest request, RawReply reply) {
         return reply.isSuccess()
                 && request.path().startsWith("/v3/kv/")
@@ -225,14 +229,18 @@ public final class JournaledKeys implements KeyAccess {
 
     private void recordV2(Event event) {
         own.note(event, TaskLabel.Activity.REQUEST);
-        // Only the request shows whether it was a refresh; reporting an event twice does no harm.
+        // The event does not show whether this was a TTL refresh, which watches miss, so always report it. A duplicate
+        // is harmless.
         silent.accept(event);
         Change change = Change.of(event, clock.instant());
         recordRequest(List.of(
                 change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRejection(UndoRejection.UNREAD) : change));
     }
 
-    /** A transaction with a put may have moved a value, so it is undone as a whole or not at all. */
+    /**
+     * Records the changes of a raw request. A transaction with a put may have moved a value, so it is undone
+     * atomically.
+     */
     private void recordRequest(List<Change> changes) {
         if (changes.isEmpty()) {
             return;

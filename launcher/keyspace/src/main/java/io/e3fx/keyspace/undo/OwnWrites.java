@@ -13,7 +13,10 @@ import java.util.Optional;
  */
 public final class OwnWrites {
 
-    /** The most keys that one copy or delete may write. A draft is notified of a change long before it is evicted. */
+    /**
+     * Equals the maximum number of keys that one copy or delete may write. An editor draft is notified of a change long
+     * before the record of that change is evicted.
+     */
     static final int MAX_ENTRIES = 10_000;
 
     private record Written(Key key, TaskLabel.Activity activity) {}

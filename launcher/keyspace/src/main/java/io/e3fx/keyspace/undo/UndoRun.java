@@ -217,7 +217,7 @@ public final class UndoRun implements Job {
         return new TaskFailure.Changed(change.key(), change.target(direction), now);
     }
 
-    /** An interrupt becomes a failure that stops the task, which still has to report. */
+    /** Reads a key. An interrupt is converted to a failure, so that the task stops but still produces its report. */
     private Optional<KeyNode> read(Key key) throws EtcdException {
         try {
             return keys.get(key);

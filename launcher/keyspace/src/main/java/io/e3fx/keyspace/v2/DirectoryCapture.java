@@ -23,7 +23,7 @@ public record DirectoryCapture(List<KeyNode> nodes, Optional<UndoRejection> reje
         nodes = List.copyOf(nodes);
     }
 
-    /** Blocks. A failed read does not prevent the delete, only its undo. */
+    /** Reads the directory's contents. Blocks. If the read fails, the delete can proceed but cannot be undone. */
     public static DirectoryCapture read(KeyAccess keys, Key directory, Subtree.Bounds bounds) {
         try {
             return new DirectoryCapture(

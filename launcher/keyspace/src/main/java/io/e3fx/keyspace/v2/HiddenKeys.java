@@ -9,7 +9,7 @@ public final class HiddenKeys {
 
     private HiddenKeys() {}
 
-    /** Whether a recursive v2 listing of the directory omits the key, which must be in it. */
+    /** Whether a recursive v2 listing of the directory omits the key, which must lie below that directory. */
     public static boolean isUnlisted(Key directory, Key key) {
         return !key.bytes().equals(directory.bytes()) && (V2Names.isHidden(key) || isUnlisted(directory, key.parent()));
     }

@@ -16,7 +16,7 @@ import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
 
-/** The guarded writes of an entry that may be a v2 directory, and their failures. Stateless. */
+/** Builds guarded writes for a key or a v2 directory, and interprets their failures. Stateless. */
 public final class NodeWrites {
     private NodeWrites() {}
 
@@ -26,26 +26,29 @@ public final class NodeWrites {
                 : Write.create(node.key(), node.value().orElse(Bytes.EMPTY), ttl);
     }
 
-    /** The update of a directory ignores the value, and cannot be guarded. */
+    /** Returns the write that updates an entry. For a directory, the value is ignored and the write is unguarded. */
     public static Write update(KeyNode current, Bytes value, Ttl ttl) {
         return current instanceof DirectoryNode
                 ? new DirectoryWrite.Update(current.key(), ttl)
                 : new Write.Put(current.key(), value, ttl, unchanged(current));
     }
 
-    /** A directory is deleted only if it is empty. */
+    /** Returns the write that deletes an entry. A directory is deleted only if it is empty. */
     public static Write delete(KeyNode current) {
         return current instanceof DirectoryNode
                 ? new DirectoryWrite.Delete(current.key())
                 : new Write.Delete(current.key(), unchanged(current));
     }
 
-    /** Holds while the entry is unchanged. v2 has no such guard for a directory, which gets {@link Guard#NONE}. */
+    /**
+     * Returns a guard that holds while the entry is unchanged. Returns {@link Guard#NONE} for a directory, which v2
+     * cannot guard.
+     */
     public static Guard unchanged(KeyNode current) {
         return current instanceof DirectoryNode ? Guard.NONE : Guard.modRevision(current.modRevision());
     }
 
-    /** Adds the errors of v2 to {@link MutationTask#failure}. */
+    /** Like {@link MutationTask#failure}, but also interprets v2 errors. */
     public static TaskFailure failure(Mutation.Step failed, Optional<KeyNode> wanted) {
         Key key = failed.write().key();
         return switch (errorCode(failed.outcome())) {
@@ -55,7 +58,7 @@ public final class NodeWrites {
         };
     }
 
-    /** Whether a write was rejected because a directory or another key has its name. */
+    /** Whether a write was rejected because a directory or another key already occupies the target path. */
     public static boolean isOccupied(WriteOutcome outcome) {
         int code = errorCode(outcome);
         return code == ErrorCode.KEY_EXISTS || code == ErrorCode.NOT_A_FILE;

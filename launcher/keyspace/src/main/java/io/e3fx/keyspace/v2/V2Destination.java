@@ -37,7 +37,9 @@ import java.util.stream.Stream;
 
 /** A v2 keyspace, in which a name is either a key or a directory, and directories are created and removed explicitly. */
 public record V2Destination(KeyAccess keys) implements Destination {
-    /** A directory must be listed to be counted; this is 100,000 entries and the directory itself. */
+    /**
+     * The limits for counting a directory, which in v2 requires listing it: 100,000 entries plus the directory itself.
+     */
     public static final Subtree.Bounds COUNTED = new Subtree.Bounds(100_001, 256L << 20);
 
     @Override
@@ -56,7 +58,9 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 List.of());
     }
 
-    /** v2 has real directories in place of prefixes and of the keys that mark them. Its root always exists. */
+    /**
+     * Returns a v2 directory for each prefix and directory marker of the source. Omits the root, which always exists.
+     */
     private static Stream<PlanItem<KeyNode>> directories(PlanSource source) {
         return DirectoryTree.of(source.subtree(), source.top()).stream()
                 .map(node -> DirectoryNode.isMarker(node) && !node.key().isOwn() ? new DirectoryNode(node.key()) : node)
@@ -69,7 +73,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return items.map(PlanItem::target).collect(Collectors.toSet());
     }
 
-    /** Reads the targets that exist, and keys above them. */
+    /** Reads the existing targets, and any keys that occupy the path of a target's ancestor. */
     private Map<Key, KeyNode> existing(List<PlanSource> sources, Set<Key> targets, Set<Key> directories)
             throws EtcdException, InterruptedException {
         Deque<Key> unread = new ArrayDeque<>(sources.stream()
@@ -90,7 +94,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return existing;
     }
 
-    /** Returns the node at the path, or the key above it that is in the way. */
+    /** Returns the node at the path. If an ancestor of the path is a key rather than a directory, returns that key. */
     private Optional<KeyNode> list(Key path, Listing listing) throws EtcdException, InterruptedException {
         try {
             return keys.list(path, listing).node();
@@ -151,7 +155,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 directories.stream().filter(isPossible.negate()).toList();
         Set<Key> kept = ancestors(Stream.concat(puts.skipped().stream(), skipped.stream()));
         Predicate<PlanItem<?>> isWhole = item -> !kept.contains(item.source().key());
-        // A directory is not reported in addition to its contents.
+        // Report a skipped directory only if none of its contents are reported.
         skipped.stream()
                 .filter(isWhole)
                 .forEach(item -> item.blocker()
@@ -184,7 +188,7 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return items.flatMap(item -> item.source().key().ancestors().stream()).collect(Collectors.toSet());
     }
 
-    /** Another client may have created a directory since it was planned. */
+    /** Tolerates a directory that already exists, because another client may have created it after planning. */
     @Override
     public Optional<TaskFailure> failure(Mutation.Step failed, Optional<KeyNode> wanted) {
         return DirectoryWrite.isAlreadyThere(failed.write(), failed.outcome())

@@ -56,7 +56,7 @@ class ExportAdapterTest {
     }
 
     @Test
-    void keysKeepTheOrderOfEarlierReleases() throws Exception {
+    void exportsKeysInSameOrderAsEarlierReleases() throws Exception {
         try (ExportSource source = new ExportSource(List.of(Key.ROOT), '/', true, _ -> {})) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 Key key = name.equals("/a") ? Key.of(name).own() : Key.of(name);
@@ -87,7 +87,7 @@ class ExportAdapterTest {
     }
 
     @Test
-    void namesFileForSeparatorOnlyKey() {
+    void exportsSlashKeyAsUnderscoreFile() {
         assertThat(names(fit(FileFormat.FOLDER, new FileEntry("/", "1")))).containsExactly("_");
     }
 

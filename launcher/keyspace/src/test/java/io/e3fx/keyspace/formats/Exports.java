@@ -12,7 +12,7 @@ final class Exports {
 
     private Exports() {}
 
-    /** The entries are the keys of one directory, in any order. */
+    /** Builds an export from the keys of one directory, which may be in any order. */
     static Export of(List<FileEntry> entries, FileFormat format) {
         return of(entries, format, '/');
     }

@@ -387,7 +387,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void otherFormatsAreRejectedByName() {
+    void identifiesUnsupportedFormatInError() {
         assertRejected("v2-listing.json", """
                 {"action":"get","node":{"key":"/app","dir":true,
                  "nodes":[{"key":"/app/a","value":"1","modifiedIndex":4,"createdIndex":4}],"modifiedIndex":4,"createdIndex":4}}

@@ -154,7 +154,7 @@ class RoundTripTest {
             "\t",
             "😀");
 
-    /** The slash for every second seed, and all separators in turn for the others. */
+    /** Returns a slash for every second seed, and cycles through all separators for the other seeds. */
     private static char separator(int seed) {
         return seed % 2 == 0 ? '/' : Key.SEPARATORS.charAt(seed / 2 % Key.SEPARATORS.length());
     }
@@ -264,7 +264,7 @@ class RoundTripTest {
                         .toList();
     }
 
-    /** Some formats keep no order. */
+    /** Sorts the entries for comparison, because some formats do not preserve their order. */
     private static List<FileEntry> sorted(List<FileEntry> entries) {
         List<FileEntry> sorted = new ArrayList<>(entries);
         sorted.sort(Comparator.comparing(FileEntry::name));

@@ -96,7 +96,7 @@ public final class EjectCommand implements Callable<Integer> {
         }
     }
 
-    /** Marks this build to be kept: the printed commands name its jars, which a later build would remove. */
+    /** Protects this build from being deleted by a later build, because the printed commands refer to its jars. */
     private void keepBuild() {
         String build = System.getProperty(BUILD_FOLDER, "");
         if (build.isEmpty()) {

@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What {@code ps} and {@code status} show of a member.
+ * The member information that {@code ps} and {@code status} print.
  *
- * @param isServing whether it is ready and has a leader
- * @param response absent if it did not respond
+ * @param isServing whether the member is ready and has a leader
+ * @param response absent if the member did not respond
  */
 record MemberReport(
         ClusterStatus.ObservedMember seen,
@@ -65,7 +65,10 @@ record MemberReport(
         return report;
     }
 
-    /** The keyspace that has auth disabled while the other has it enabled, according to the leader or else any ready member. */
+    /**
+     * Returns the keyspace without auth if auth is enabled for only one of v2 and v3. Queries the leader, or else any
+     * ready member.
+     */
     static Optional<String> unprotectedKeyspace(List<MemberReport> members) throws InterruptedException {
         Optional<MemberReport> source = MemberPoller.leader(members)
                 .or(() -> members.stream()

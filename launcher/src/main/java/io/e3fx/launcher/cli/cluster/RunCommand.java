@@ -59,7 +59,7 @@ import picocli.CommandLine.Spec;
         })
 public final class RunCommand implements Callable<Integer> {
 
-    /** As in env(1) and docker run: statuses that a command is unlikely to use. */
+    /** As in env(1) and docker run, our own failures use exit statuses that the user's command is unlikely to use. */
     private static final int CLUSTER_FAILED = 125;
 
     private static final int COMMAND_NOT_STARTED = 127;
@@ -68,7 +68,10 @@ public final class RunCommand implements Callable<Integer> {
     /** The grace period before SIGTERM. The command may already have received the signal through its process group. */
     private static final Duration TERMINATE_AFTER = Duration.ofSeconds(3);
 
-    /** At a terminal the signal is most likely Ctrl+C, and the command is already cleaning up. */
+    /**
+     * The longer grace period on a terminal, where the signal is most likely Ctrl+C and the command is already cleaning
+     * up.
+     */
     private static final Duration TERMINATE_AFTER_CTRL_C = Duration.ofSeconds(10);
 
     private static final Duration KILL_AFTER = Duration.ofSeconds(5);
@@ -113,7 +116,7 @@ public final class RunCommand implements Callable<Integer> {
             return await(start(cluster.home(), layout));
         } catch (ClusterException e) {
             if (Thread.currentThread().isInterrupted()) {
-                return INTERRUPTED; // An interrupt also fails file operations.
+                return INTERRUPTED; // An interrupt can surface as a failed file operation.
             }
             throw new CommandFailure(CLUSTER_FAILED, "cannot start the cluster: " + e.getMessage());
         } catch (InterruptedException _) {

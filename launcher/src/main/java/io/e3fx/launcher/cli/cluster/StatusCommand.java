@@ -234,7 +234,7 @@ public final class StatusCommand implements Callable<Integer> {
         };
     }
 
-    /** The state of a member that is not ready: "stopped", or "no leader" for "Up (no leader)". */
+    /** Describes a member that is not ready, such as "stopped". The state "Up (no leader)" becomes "no leader". */
     private static String problem(MemberReport member) {
         return PsCommand.state(member).replaceFirst("^Up \\((.*)\\)$", "$1").toLowerCase(Locale.ROOT);
     }

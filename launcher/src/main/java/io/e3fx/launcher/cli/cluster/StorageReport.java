@@ -9,7 +9,7 @@ import io.e3fx.text.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The quota, alarms and a full disk, as {@code up}, {@code status} and {@code ps} print them. */
+/** Formats quota usage, alarms and full-disk warnings for {@code up}, {@code status} and {@code ps}. */
 final class StorageReport {
 
     private StorageReport() {}

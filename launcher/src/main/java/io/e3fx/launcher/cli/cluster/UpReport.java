@@ -84,7 +84,7 @@ public final class UpReport implements ClusterListener {
         early.forEach(this::report);
     }
 
-    /** Reports the memory that was chosen for a snapshot. */
+    /** Reports the heap size that was selected to fit a snapshot's data. */
     synchronized void memorySelected(MemberMemory size) {
         console.out()
                 .println("Each member may use " + size
@@ -267,8 +267,8 @@ public final class UpReport implements ClusterListener {
     }
 
     /**
-     * Examples: a write through the v3 API; then, through v2, a write to one member, a read from another, and the list of
-     * members from the third.
+     * Returns example commands: a v3 write, followed by a v2 write, read and member listing that each use a different
+     * member.
      */
     public static List<String> examples(List<Endpoint> endpoints) {
         String first = endpoints.getFirst().toString();
@@ -315,7 +315,7 @@ public final class UpReport implements ClusterListener {
         try {
             return switch (member.stats().value().role()) {
                 case LEADER -> {
-                    // The poller may not have noticed yet, and would then report it as a change.
+                    // Record the leader now. Otherwise the poller might notice it later and report a leader change.
                     report(new ClusterEvent.LeaderKnown(name));
                     yield "leader";
                 }

@@ -12,7 +12,7 @@ public final class ExitCode {
     /** The cluster is running but is not fully healthy. */
     public static final int DEGRADED = 4;
 
-    /** An experiment ran and healed, but an observation differs from the expectation. */
+    /** An experiment completed and the cluster recovered, but an observation differed from the expected result. */
     public static final int UNEXPECTED = 5;
 
     private ExitCode() {}

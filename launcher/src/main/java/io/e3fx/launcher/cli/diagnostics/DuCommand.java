@@ -240,7 +240,7 @@ public final class DuCommand implements Callable<Integer> {
         }
     }
 
-    /** Replaces the progress line of a terminal. */
+    /** Overwrites the progress line on a terminal. */
     private void status(String text) {
         if (context.console().isTerminal()) {
             context.console().err().printf("\r%-50s\r", text).flush();
@@ -269,7 +269,7 @@ public final class DuCommand implements Callable<Integer> {
         if (colon >= 0) {
             return new Credentials(login.substring(0, colon), login.substring(colon + 1));
         }
-        // The prompt must not end up in the JSON.
+        // Prompt on standard error, to keep the prompt out of the JSON output.
         context.console().err().print("Password: ");
         return new Credentials(login, context.console().readPassword(""));
     }

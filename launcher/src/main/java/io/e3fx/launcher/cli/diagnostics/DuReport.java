@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * The output of {@code e3fx du}.
  *
- * @param depth the levels of prefixes below the root
- * @param top the length of the lists of keys
+ * @param depth how many levels of prefixes to show below the root
+ * @param top how many keys to show in each ranking
  */
 record DuReport(Usage usage, int depth, int top) {
     private record Line(UsageNode node, int level) {

@@ -124,7 +124,8 @@ public final class ExperimentCommand implements Callable<Integer> {
             case Outcome.ClusterStopped _ -> ExitCode.NOT_RUNNING;
             case Outcome.Cancelled _, Outcome.Failed _, Outcome.NotHealed _, Outcome.Rejected _ -> ExitCode.FAILED;
         };
-        // Printed here, not thrown: after Ctrl+C the process exits as soon as this method returns.
+        // Print the result here instead of throwing an exception, because after Ctrl+C the process exits as soon as
+        // this method returns.
         if (json.isWanted()) {
             context.print(List.of(ExperimentJson.report(experiment, events, outcome)));
         } else if (outcome instanceof Outcome.Completed || outcome instanceof Outcome.Cancelled) {

@@ -89,7 +89,7 @@ final class ExperimentJson {
         };
     }
 
-    /** The type is a string or an enum constant. */
+    /** Creates an event object. {@code type} is a string or an enum constant. */
     private static JsonObject event(Object type) {
         return JsonObject.EMPTY.with("type", type);
     }

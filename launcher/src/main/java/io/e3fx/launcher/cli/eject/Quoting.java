@@ -15,7 +15,7 @@ public final class Quoting {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Quotes a word for fish, which has two escapes between single quotes. */
+    /** Quotes a word for fish, where backslashes and single quotes must be escaped inside single quotes. */
     public static String fish(String word) {
         return PLAIN.matcher(word).matches()
                 ? word

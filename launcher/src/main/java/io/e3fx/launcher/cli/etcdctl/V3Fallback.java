@@ -10,9 +10,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The arguments and environment for running a v3-only command that was entered where v2 is the default. The v2
- * connection options and variables are translated, so that the command reaches the same cluster as a v2 command.
- * Immutable.
+ * The arguments and environment for running a v3-only command when the default API is v2. The v2 connection options and
+ * variables are translated, so that the command reaches the same cluster as a v2 command. Immutable.
  */
 public record V3Fallback(List<String> arguments, Map<String, String> environment) {
 
@@ -41,9 +40,9 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
     }
 
     /**
-     * Empty unless the arguments name a command that {@code v3} has and {@code v2} lacks.
+     * Returns the fallback if the arguments name a command that exists in {@code v3} but not in {@code v2}.
      *
-     * @param unsupported commands that {@code v3} rejects by name
+     * @param unsupported commands that {@code v3} recognizes but rejects as unsupported
      */
     public static Optional<V3Fallback> of(
             CommandLine v2,

@@ -1,4 +1,4 @@
-/** The etcdctl commands; this package has what belongs to neither API's subpackage. */
+/** The etcdctl commands. This package holds the code that is not specific to the v2 or v3 subpackage. */
 @NullMarked
 package io.e3fx.launcher.cli.etcdctl;
 

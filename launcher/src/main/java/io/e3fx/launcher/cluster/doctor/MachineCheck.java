@@ -37,7 +37,10 @@ public final class MachineCheck {
 
     private static final long FEW_BYTES = 128L << 20;
 
-    /** Each write to a cluster waits for two fsyncs, and the election timeout is 500 ms. */
+    /**
+     * The fsync latency above which a disk counts as slow. Each write to a cluster waits for two fsyncs, and the
+     * election timeout is 500 ms.
+     */
     private static final Duration SLOW = Duration.ofMillis(20);
 
     private static final Duration TOO_SLOW = Duration.ofMillis(200);
@@ -226,8 +229,8 @@ public final class MachineCheck {
     }
 
     /**
-     * Checks the ports of a cluster that does not exist yet. Conflicts are only warnings, because it will skip those
-     * ports.
+     * Checks the ports of a cluster that does not exist yet. Conflicts are only warnings, because a new cluster skips
+     * ports that are taken.
      */
     private List<MachineFinding> checkNewPorts(String member, MemberPorts wanted, OtherClusterPorts otherPorts) {
         List<MachineFinding> findings = new ArrayList<>();

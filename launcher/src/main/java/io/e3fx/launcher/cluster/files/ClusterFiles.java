@@ -174,7 +174,7 @@ public final class ClusterFiles {
         Files.deleteIfExists(owner);
     }
 
-    /** The exception for a cluster that another process runs. */
+    /** Returns the exception to throw if another process owns the cluster. */
     public ClusterInUseException inUse() {
         try {
             List<String> lines = Files.readAllLines(owner);

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The logs of several members as one, ordered by time. Confined to one thread at a time. */
+/** Merges the logs of several members in chronological order. Confined to one thread at a time. */
 public final class MergedLogs {
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T]\\d\\d:\\d\\d:\\d\\d\\.\\d{3}");
 

@@ -29,7 +29,10 @@ public sealed interface ClusterCommand {
         }
     }
 
-    /** Runs a {@link Start} after a delay, unless another one names the member first or the owner exits. Returns at once. */
+    /**
+     * Schedules a {@link Start} after a delay, and returns at once. The schedule is cancelled by another {@code Start}
+     * for that member, or when the owner exits.
+     */
     record StartAfter(String member, Duration delay) implements ClusterCommand {}
 
     /** Stops a member gracefully, and kills it after a timeout. */

@@ -159,7 +159,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
             return isFreeForAll(wanted) ? wanted : next(member, use, wanted);
         }
 
-        /** Keeps a port that the member has, or takes the next one when it is busy. */
+        /** Keeps the member's current port if it is free, and otherwise selects the next free port. */
         int keep(String member, PortUse use, int current) throws ClusterException {
             return probe.isFree(current) ? current : next(member, use, current);
         }
@@ -169,7 +169,7 @@ public record PortPlan(SequencedMap<String, MemberPorts> ports, List<ClusterEven
             return taken.add(wanted) && isFreeForAll(wanted) ? wanted : next(member, use, wanted);
         }
 
-        /** The plan, with one event for all ports that belong to other clusters. */
+        /** Builds the plan. All conflicts with other clusters' ports are reported in a single event. */
         PortPlan plan(SequencedMap<String, MemberPorts> assigned) {
             List<ClusterEvent> events = new ArrayList<>(shifts);
             others.ifPresent(port -> events.addFirst(new PortsOwnedByOtherCluster(

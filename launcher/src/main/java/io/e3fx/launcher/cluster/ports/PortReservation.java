@@ -7,9 +7,9 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A block of free loopback ports that no other reservation gets, in any process. Members bind their ports seconds after
- * they were chosen, so a check alone would let two clusters choose the same ones. The lock is a socket on the block's
- * last port: it needs no shared file and ends with the process.
+ * A block of free loopback ports, reserved exclusively across processes. Members bind their ports seconds after the
+ * ports are selected, so without a reservation two clusters could select the same ports. The reservation is a socket
+ * bound to the block's last port, which needs no shared file and is released when the process exits.
  */
 public final class PortReservation implements AutoCloseable {
 
@@ -30,7 +30,7 @@ public final class PortReservation implements AutoCloseable {
     /**
      * Reserves a block until {@link #close}.
      *
-     * @throws ClusterException when none is free
+     * @throws ClusterException if no block is free
      */
     public static PortReservation take() throws ClusterException {
         return take(ThreadLocalRandom.current().nextInt(BLOCKS));
@@ -42,7 +42,7 @@ public final class PortReservation implements AutoCloseable {
             try {
                 return reserve(FIRST_PORT + (firstBlock + i) % BLOCKS * BLOCK_PORTS);
             } catch (IOException _) {
-                // Reserved, or another program uses one of its ports.
+                // The block is already reserved, or another program uses one of its ports.
             }
         }
         throw new ClusterException("no " + BLOCK_PORTS + " consecutive ports are free from " + FIRST_PORT + " to "

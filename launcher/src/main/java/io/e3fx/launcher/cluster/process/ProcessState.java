@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 /** The state of a local member's process. Immutable. */
 public sealed interface ProcessState {
 
-    /** Absent if there is no process. */
+    /** Returns the PID; empty if there is no process. */
     default Optional<Long> processId() {
         return switch (this) {
             case Up up -> Optional.of(up.pid());
@@ -21,7 +21,10 @@ public sealed interface ProcessState {
     /** The process was never started, or exited on request or with its owner. */
     record Stopped() implements ProcessState {}
 
-    /** The process exists and is not paused. Only its owner distinguishes the cases; other processes see {@link Running}. */
+    /**
+     * The process exists and is not paused. Only the cluster's owner can distinguish the subtypes; other processes
+     * always see {@link Running}.
+     */
     sealed interface Up extends ProcessState {
         long pid();
     }
@@ -29,7 +32,10 @@ public sealed interface ProcessState {
     /** The member has not been ready since it was started or resumed. */
     record Starting(long pid) implements Up {}
 
-    /** The member may have lost its leader since it started: poll it to learn whether it is ready. */
+    /**
+     * The process is running. The member may have lost its leader since it started, so poll it to find out whether it
+     * is ready.
+     */
     record Running(long pid) implements Up {}
 
     /** The app has requested a stop or a kill, which has not completed. */
@@ -52,7 +58,7 @@ public sealed interface ProcessState {
 
         private static final int KILLED = 137;
 
-        /** Marks a line of a member's everyday life. */
+        /** Identifies routine log lines, which do not explain a failure. */
         private static final String INFO_LEVEL = " INFO ";
 
         public Failed {
@@ -80,7 +86,7 @@ public sealed interface ProcessState {
                     : Optional.of(lastLogLines.getLast()).filter(line -> !line.contains(INFO_LEVEL));
         }
 
-        /** How a process ended, to be put behind its member's name. */
+        /** Describes how a process exited, as a phrase that follows the member's name, such as "was killed". */
         static String end(OptionalInt exitCode) {
             if (exitCode.isEmpty()) {
                 return "exited";

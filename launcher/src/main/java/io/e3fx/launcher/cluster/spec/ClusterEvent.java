@@ -54,7 +54,7 @@ public sealed interface ClusterEvent {
     /** A member is connected to a leader and can serve requests. */
     record Ready(String member, Endpoint endpoint) implements ClusterEvent {}
 
-    /** The named member is the first or a new leader. */
+    /** The named member is the leader. Emitted for the first leader and after each leader change. */
     record LeaderKnown(String member) implements ClusterEvent {}
 
     record Paused(String member) implements ClusterEvent {}
@@ -90,11 +90,11 @@ public sealed interface ClusterEvent {
     record Stopped(String member) implements ClusterEvent {}
 
     /**
-     * A process ended without being asked, or by {@code ClusterCommand.Kill}, or could not be started.
+     * A member's process exited unexpectedly, was killed by {@code ClusterCommand.Kill}, or could not be started.
      *
      * @param member the member's name
-     * @param exitCode its exit status; absent when another owner has started it
-     * @param lastLogLines the end of what it wrote
+     * @param exitCode the exit status; absent if another owner started the process
+     * @param lastLogLines the last lines of the process's output
      */
     record Died(String member, OptionalInt exitCode, List<String> lastLogLines) implements ClusterEvent {
         public Died {

@@ -67,7 +67,10 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
             return preferredClientPort != ports.clientPort();
         }
 
-        /** Returns a copy with new ports. A client port that was in use remains the preferred one. */
+        /**
+         * Returns a copy with new ports. If the preferred client port was replaced because it was busy, it remains the
+         * preferred port.
+         */
         public Entry on(MemberPorts next, OptionalInt busy) {
             int own = isDisplaced() ? preferredClientPort : busy.orElse(next.clientPort());
             return new Entry(name, next, own, origin, unfinished);

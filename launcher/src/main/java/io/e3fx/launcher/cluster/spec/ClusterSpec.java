@@ -49,7 +49,8 @@ public record ClusterSpec(
             throw new IllegalArgumentException("a cluster must have 1, 3, 5 or 7 members, not " + members.getAsInt());
         }
         if (basePort.isPresent()) {
-            // An existing cluster may be smaller than a new one.
+            // If no size is given, assume one member: the spec may refer to an existing cluster that is smaller than
+            // the default.
             int highestPort = maxBasePort(members.orElse(1));
             if (basePort.getAsInt() < MIN_PORT || basePort.getAsInt() > highestPort) {
                 throw new IllegalArgumentException(basePortError(members.orElse(DEFAULT_SIZE), basePort.getAsInt()));
@@ -165,8 +166,8 @@ public record ClusterSpec(
     }
 
     /**
-     * Returns the preferred ports of an additional member: the defaults for its name if all other members use theirs,
-     * and otherwise the last member's ports plus ten.
+     * Returns the preferred ports of an additional member. If all other members use their default ports, the new member
+     * gets the default ports for its name. Otherwise it gets the last member's ports plus ten.
      */
     public static MemberPorts portsForNewMember(SequencedMap<String, MemberPorts> others, String name) {
         for (int index = 0; index < DEFAULT_CLIENT_PORTS.size(); index++) {

@@ -20,7 +20,7 @@ public record MemberMemory(long mebibytes) {
     /**
      * Checks the range.
      *
-     * @throws IllegalArgumentException with one line for the user
+     * @throws IllegalArgumentException with a one-line message for the user
      */
     public MemberMemory {
         if (mebibytes < MIN_MEBIBYTES || mebibytes > MAX_MEBIBYTES) {
@@ -30,9 +30,10 @@ public record MemberMemory(long mebibytes) {
     }
 
     /**
-     * Parses a size such as {@code 512m}, {@code 1.5G}, {@code 8Gi} or {@code 8 GB}. Units are powers of 1024, as in Docker and Java.
+     * Parses a size such as {@code 512m}, {@code 1.5G}, {@code 8Gi} or {@code 8 GB}. Units are powers of 1024, as in
+     * Docker and Java.
      *
-     * @throws IllegalArgumentException with one line for the user
+     * @throws IllegalArgumentException with a one-line message for the user
      */
     public static MemberMemory parse(String text) {
         Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
@@ -63,7 +64,7 @@ public record MemberMemory(long mebibytes) {
             }
             return requested;
         }
-        // A member's process takes about one and a half times its data.
+        // A member's process uses about 1.5 times as much memory as the size of its data.
         if (members * data * 3 / 2 > machine * 3 / 4) {
             throw new ClusterException(size + ", too much for " + members + (members == 1 ? " member" : " members")
                     + " on this machine (" + machine + " MiB): " + (members == 1 ? "" : "use --members 1, or ")

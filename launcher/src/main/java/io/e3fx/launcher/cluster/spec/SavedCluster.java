@@ -37,11 +37,11 @@ public record SavedCluster(Path file) {
     private static final int CHUNK_BYTES = 1 << 16;
 
     /**
-     * Reads the whole file to check it, and chooses the memory of the members.
+     * Validates the whole file, and selects a heap size for the members that fits its data.
      *
-     * @param requested what the user chose
+     * @param requested the heap size that the user requested
      * @return absent if the default suffices
-     * @throws ClusterException with a line for the user: the file is unusable, or its data does not fit
+     * @throws ClusterException with a message for the user if the file is unusable or its data does not fit
      */
     public Optional<MemberMemory> check(Optional<MemberMemory> requested, int members)
             throws ClusterException, InterruptedException {

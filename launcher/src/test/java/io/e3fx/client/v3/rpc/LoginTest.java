@@ -49,7 +49,7 @@ class LoginTest {
         assertThat(takeLoginCount()).isZero();
     }
 
-    /** Takes ten seconds of the kit's clock. */
+    /** Sends a request that times out, which advances the test kit's clock by ten seconds. */
     private void timeOut() {
         cluster.traffic().holdNextResponse(SentRequest::isRead);
         assertThatThrownBy(client::confirm).isInstanceOf(UnavailableException.class);

@@ -323,7 +323,7 @@ class StoppedClusterTest {
     }
 
     @Test
-    void unsetsVariablesInEachShellsSyntax() {
+    void unsetsVariablesWithShellSpecificSyntax() {
         assertThat(run("env", "--unset", "--shell", "sh").out())
                 .isEqualTo("unset E3FX_CLUSTER\nunset ETCDCTL_API\nunset ETCDCTL_ENDPOINTS\n");
         assertThat(CommandRun.of(Map.of("SHELL", "/usr/bin/fish"), "env", "-u").out())

@@ -117,7 +117,8 @@ class ExperimentIT {
             assertThat(new ExperimentRun(known, Experiment.KILL_LEADER, Duration.ofSeconds(1), _ -> {}).run())
                     .isEqualTo(new Outcome.Rejected(Outcome.Reason.ALREADY_RUNNING, List.of()));
 
-            // Runs the same shutdown hook as Ctrl+C, and keeps the output open.
+            // SIGTERM runs the same shutdown hook as Ctrl+C. Sending it through the handle keeps the output stream
+            // open.
             process.toHandle().destroy();
 
             assertThat(out.lines()).anyMatch(line -> line.contains("Healing"));

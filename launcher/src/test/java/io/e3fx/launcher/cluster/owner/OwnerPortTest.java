@@ -153,7 +153,7 @@ class OwnerPortTest {
 
     /** A killed owner leaves its file behind, and another owner may be assigned the same port. */
     @Test
-    void ignoresOtherClustersOwnerOnReusedPort() throws Exception {
+    void ignoresOwnerOfAnotherClusterOnReusedPort() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
 
         Files.writeString(

@@ -98,7 +98,7 @@ class PortPlanTest {
     }
 
     @Test
-    void addedMemberUsesDefaultPortsIfOthersDo() throws Exception {
+    void addedMemberUsesDefaultPortsInClusterWithDefaultPorts() throws Exception {
         PortPlan plan = PortPlan.joining(ClusterRecord.bootstrap(usual()), "etcd4", OtherClusterPorts.NONE, busy());
 
         assertThat(plan.ports()).isEqualTo(Map.of("etcd4", new MemberPorts(42379, 42380)));
@@ -152,7 +152,7 @@ class PortPlanTest {
     }
 
     @Test
-    void existingClusterKeepsPortsSharedWithAnother() throws Exception {
+    void existingClusterKeepsPortsThatOverlapAnotherCluster() throws Exception {
         assertThat(PortPlan.restarting(
                                 ClusterRecord.bootstrap(usual()), usual().keySet(), otherPorts("a", usual()), busy())
                         .ports())

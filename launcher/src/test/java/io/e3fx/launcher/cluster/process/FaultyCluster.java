@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class FaultyCluster implements AutoCloseable {
     public static final int SIZE = 3;
 
-    /** Snapshots are frequent, so that kills interrupt them and restarts begin with one. */
+    /** Makes snapshots frequent, so that members are killed while taking a snapshot and restart from a snapshot. */
     private static final String[] FLAGS = {
         "--snapshot-count", "50", "--fault-injection", "--strict-reconfig-check=false"
     };
@@ -40,7 +40,7 @@ public final class FaultyCluster implements AutoCloseable {
         void run() throws Exception;
     }
 
-    /** Starts no process yet. */
+    /** Prepares the cluster without starting any process. */
     public FaultyCluster(Path folder) throws Exception {
         cluster = new ChangingCluster(folder);
         for (int slot = 0; slot < SIZE; slot++) {
@@ -57,7 +57,7 @@ public final class FaultyCluster implements AutoCloseable {
         return members.get(slot).clientUrl();
     }
 
-    /** The slot of the leader; waits for one. */
+    /** Waits for a leader and returns its slot. */
     public int leader() throws Exception {
         ClusterFixture.await("a current member leads", TIMEOUT, () -> members.contains(cluster.leader(member(0))));
         return Math.max(0, members.indexOf(cluster.leader(member(0))));
@@ -70,7 +70,7 @@ public final class FaultyCluster implements AutoCloseable {
         }
     }
 
-    /** Sends SIGKILL to this many members from this slot on, then restarts them. */
+    /** Sends SIGKILL to {@code count} members, beginning at {@code slot}, then restarts them. */
     public void kill(int slot, int count, ConcurrentAction concurrently) throws Exception {
         List<ClusterNode> victims =
                 Stream.iterate(slot, i -> i + 1).limit(count).map(this::member).toList();

@@ -44,7 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member with a small heap survives reads of all its data. Needs curl, which discards what it reads. */
+/**
+ * A member with a small heap survives reads of all its data. Requires curl, which is used to read and discard the
+ * responses.
+ */
 @Tag("long")
 @Timeout(600)
 class LargeReadsIT {
@@ -75,7 +78,7 @@ class LargeReadsIT {
         MemberLayout only = cluster.members().getFirst();
         List<String> command = new ArrayList<>(
                 NodeCommand.of(NodeRuntime.find(), cluster, only).arguments());
-        // This flag would compact the deleted values at the quota before the watchers read them.
+        // With this flag, reaching the quota would compact the deleted values before the watchers read them.
         command.remove("--auto-compaction-near-quota");
         // Unlike most members in tests, this one works hard enough to need the optimizing compiler.
         command.add(command.indexOf("-jar"), "-XX:TieredStopAtLevel=4");
@@ -130,7 +133,7 @@ class LargeReadsIT {
         assertThat(revision()).isEqualTo(deletion);
     }
 
-    /** Every member applies a transaction, and applies it again after a restart. */
+    /** A transaction must not exhaust the heap, because every member applies it, and replays it after a restart. */
     @Test
     void servesTransactionWithManyFullRangeReads() throws Exception {
         int keys = fillToQuota(1_200);
@@ -171,7 +174,7 @@ class LargeReadsIT {
         }
     }
 
-    /** Returns the number of keys. */
+    /** Writes keys until the quota is reached, and returns their number. */
     private int fillToQuota(int valueBytes) throws Exception {
         int batch = Math.clamp(1_000_000 / valueBytes, 1, 128);
         for (int keys = 0; ; keys += batch) {

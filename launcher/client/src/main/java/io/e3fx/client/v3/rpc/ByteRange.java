@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record ByteRange(ByteString from, ByteString end) {
 
-    /** All keys, since no key is empty. */
+    /** The range of all keys. The empty lower bound precedes every key. */
     public static final ByteRange ALL = new ByteRange(ByteString.EMPTY, ByteString.EMPTY);
 
     public static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
@@ -106,7 +106,7 @@ public record ByteRange(ByteString from, ByteString end) {
         return gaps;
     }
 
-    /** The keys in both ranges. */
+    /** Returns the intersection of the two ranges, if any. */
     public Optional<ByteRange> and(ByteRange other) {
         ByteString first = ORDER.compare(from, other.from) >= 0 ? from : other.from;
         ByteString last =

@@ -58,7 +58,10 @@ public record GatewayCall(String path, MethodDescriptor method, boolean isRead, 
         }
     }
 
-    /** {@code lease/grant} is LeaseGrant of Lease, {@code cluster/member/list} is MemberList of Cluster. */
+    /**
+     * Maps a gateway path to its gRPC method: for example, {@code lease/grant} to Lease.LeaseGrant, and {@code
+     * cluster/member/list} to Cluster.MemberList.
+     */
     private static Optional<MethodDescriptor> method(String path) {
         String name = path.startsWith(ROOT) ? path.substring(ROOT.length()) : "";
         String service = name.contains("/") ? name.substring(0, name.indexOf('/')) : name;

@@ -38,7 +38,7 @@ public final class GrpcErrors {
                 }
                 yield new OutcomeUnknownException(endpoint, error);
             }
-            // These do not say that a transaction was rejected: it may have been proposed.
+            // These statuses do not prove that a transaction was rejected; it may already have been proposed to Raft.
             case GrpcException.CANCELLED, GrpcException.UNKNOWN, GrpcException.INTERNAL ->
                 rpc.equals(V3Method.TXN) && !error.is(Reason.PERMISSION_DENIED)
                         ? new OutcomeUnknownException(endpoint, error)
@@ -49,7 +49,7 @@ public final class GrpcErrors {
         };
     }
 
-    /** There is no such key or directory. */
+    /** Creates the rejection for a missing key or directory. */
     public static RejectedException notFound(Key path, long revision, Endpoint endpoint) {
         return rejected(Reason.NOT_FOUND, "Key not found", path, revision, endpoint);
     }
@@ -95,7 +95,7 @@ public final class GrpcErrors {
         return isUnauthorized ? Reason.PERMISSION_DENIED : Reason.REJECTED;
     }
 
-    /** The HTTP status of the JSON gateway. */
+    /** Maps a gRPC status to the HTTP status that the JSON gateway would return. */
     private static int httpStatus(int status) {
         return switch (status) {
             case GrpcException.INVALID_ARGUMENT, GrpcException.FAILED_PRECONDITION, GrpcException.OUT_OF_RANGE -> 400;

@@ -14,7 +14,7 @@ public final class GrpcResponse<A extends Message> implements V3Transport.Respon
 
     public static final String TOO_LARGE = "a response of more than ";
 
-    /** The compression flag, which must be unset, and the message length. */
+    /** The size of the message prefix: a compression flag, which must be unset, followed by the message length. */
     private static final int PREFIX_BYTES = 5;
 
     private final GrpcChannel.Call call;

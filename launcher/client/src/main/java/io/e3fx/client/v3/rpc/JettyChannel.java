@@ -69,7 +69,7 @@ final class JettyChannel implements GrpcChannel {
         options.tls().ifPresent(tls::setSslContext);
         ClientConnector connector = new ClientConnector();
         connector.setSslContextFactory(tls);
-        // Loading TLS and the trust store is slow, so the first https request starts it.
+        // Start TLS lazily on the first https request, because loading it and the trust store is slow.
         connector.unmanage(tls);
         connector.setConnectTimeout(limits.connectTimeout());
         HTTP2Client http2 = new HTTP2Client(connector);
@@ -90,7 +90,10 @@ final class JettyChannel implements GrpcChannel {
         }
     }
 
-    /** Jetty resolves the host for each new connection, which then goes to a relay of its own. */
+    /**
+     * Returns a resolver that routes connections through the tunnel. Jetty calls it for each new connection, so each
+     * connection gets its own relay.
+     */
     private static SocketAddressResolver through(Tunnel tunnel, Duration timeout) {
         return (host, port, _, promise) -> Thread.ofVirtual()
                 .name("tunnel-connect")
@@ -111,8 +114,8 @@ final class JettyChannel implements GrpcChannel {
         }
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
         for (int i = 0; i < start.messages().size(); i++) {
-            // etcd resets a stream that is still open when it has responded, and Jetty then drops the response.
-            // So END_STREAM goes with the last message and not in a frame of its own.
+            // Send END_STREAM with the last message rather than in a separate frame. If the stream is still open after
+            // etcd has responded, etcd resets it and Jetty drops the response.
             boolean isLast =
                     start.idleTimeout().isPositive() && i == start.messages().size() - 1;
             content.write(isLast, start.messages().get(i), Callback.NOOP);

@@ -11,12 +11,16 @@ import org.eclipse.jetty.http2.frames.PingFrame;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * HTTP/2 with gRPC's keepalive: a connection that waits for a silent server sends a PING, and closes if that gets no
- * response either. A quiet watch stays open, and a connection that a firewall has dropped is noticed.
+ * An HTTP/2 transport with gRPC-style keepalive. If the server is silent while a response is pending, the connection
+ * sends a PING, and closes if the PING gets no response. This keeps an idle watch open, but detects a connection that a
+ * firewall has dropped.
  */
 final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
-    /** The intervals of silence that close a connection. A PING is sent after each of the earlier ones. */
+    /**
+     * A connection is closed after this many consecutive silent intervals. Until then, a PING is sent after each silent
+     * interval.
+     */
     private static final int SILENT_INTERVALS = 3;
 
     private final Duration idleTimeout;
@@ -60,13 +64,14 @@ final class KeepAliveTransport extends HttpClientTransportOverHTTP2 {
 
         @Override
         public void run() {
-            // Requests that timed out have left no stream, but they were written.
+            // A request that timed out no longer has a stream, so also check whether any bytes were written.
             boolean isWaiting = !session.getStreams().isEmpty() || connection.getBytesOut() != bytesOut;
             silentIntervals = isWaiting && connection.getBytesIn() == bytesIn ? silentIntervals + 1 : 0;
             bytesIn = connection.getBytesIn();
             bytesOut = connection.getBytesOut();
             if (silentIntervals >= SILENT_INTERVALS && !hasLongRunningRequest()) {
-                // Leaves the pool before its requests fail, so that a retry gets a new connection.
+                // Remove the connection from the pool before failing its requests, so that a retry gets a new
+                // connection.
                 pooled.close();
                 connection.getEndPoint().close();
             } else if (connection.getEndPoint().isOpen()) {

@@ -12,14 +12,17 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Obtains and caches the user's auth token. Thread-safe. */
 final class Login {
-    /** Limits the logins that timeouts cause: each costs the cluster a password hash. */
+    /** Limits how often timeouts trigger a new login, because the cluster must hash the password for each login. */
     private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final Optional<Credentials> user;
     private final V3Transport transport;
     private final Scheduler clock;
 
-    /** Not a monitor, so that a request that waits for the login of another can be cancelled. */
+    /**
+     * Used instead of {@code synchronized}, so that a request can be interrupted while it waits for another request's
+     * login.
+     */
     private final ReentrantLock lock = new ReentrantLock();
 
     private Optional<String> token = Optional.empty();
@@ -51,8 +54,9 @@ final class Login {
     }
 
     /**
-     * Logs in again after a request timed out. A cluster that was restored from an older snapshot does not reject a
-     * token: it waits for the Raft index in it. The token is kept if the login fails, as it does without a quorum.
+     * Logs in again after a request timed out. A token contains a Raft index, and a cluster that was restored from an
+     * older snapshot waits for that index instead of rejecting the token. The old token is kept if the login fails, for
+     * example without a quorum.
      */
     void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
         lock.lockInterruptibly();

@@ -66,7 +66,10 @@ public final class Pairs {
         return isNew ? Event.create(key(path, pair)) : Event.put(key(path, pair), before);
     }
 
-    /** The change of a key between two states, without TTLs. The mark of a directory is an ordinary key here. */
+    /**
+     * Builds the event, without TTLs, for a change from {@code before} to {@code after}. Treats a directory marker as
+     * an ordinary key.
+     */
     public static Event event(Key path, Optional<KeyValue> before, Optional<KeyValue> after, long revision) {
         Optional<KeyNode> previous = before.map(pair -> withValue(path, pair));
         if (after.isPresent()) {
@@ -80,7 +83,7 @@ public final class Pairs {
         return Event.delete(withoutValue(path, gone), previous);
     }
 
-    /** A key with its value, even if that is a directory marker. */
+    /** Converts a key with its value, treating a directory marker as an ordinary key. */
     public static KeyEntry withValue(Key path, KeyValue pair) {
         return node(path, pair, Optional.of(bytes(pair.getValue())));
     }

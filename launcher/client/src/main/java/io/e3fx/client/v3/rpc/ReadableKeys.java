@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys that the user's roles grant. The readable ones are cached, because the cluster rejects a range as a whole if it
- * includes any other key. Thread-safe.
+ * The keys that the user's roles give access to. The readable ranges are cached to restrict range requests, because the
+ * cluster rejects a whole request if it covers any unreadable key. Thread-safe.
  */
 public final class ReadableKeys {
 
@@ -84,7 +84,7 @@ public final class ReadableKeys {
         }
     }
 
-    /** Roles can be listed by root, and by everybody while auth is disabled. */
+    /** Checks for unrestricted access by listing the roles, which succeeds only for root or while auth is disabled. */
     private static boolean isUnrestricted(V3Calls calls) throws EtcdException, InterruptedException {
         try {
             var _ = calls.call(V3Method.ROLES, AuthRoleListRequest.getDefaultInstance());
@@ -95,8 +95,9 @@ public final class ReadableKeys {
     }
 
     /**
-     * etcd checks the permission before the revision, so a range at a future revision reads nothing. Reading a user or a
-     * role would write to the Raft log, and would ignore that auth may be disabled.
+     * Checks whether the user may read all keys, by requesting them at a future revision. etcd checks the permission
+     * before the revision, so no keys are read. Reading the user or a role instead would write to the Raft log, and
+     * would not show whether auth is disabled.
      */
     private static boolean mayReadAll(V3Calls calls) throws EtcdException, InterruptedException {
         RangeRequest probe = RangeRequest.newBuilder()
@@ -124,7 +125,7 @@ public final class ReadableKeys {
                     .value()
                     .getRolesList();
         } catch (RejectedException e) {
-            // A certificate may name no user; then the cluster rejects each request itself.
+            // The certificate's common name may match no user. Leave it to the cluster to reject each request.
             if (calls.credentials().isEmpty()) {
                 return ALL;
             }
@@ -150,7 +151,7 @@ public final class ReadableKeys {
         return merged(ranges);
     }
 
-    /** The ranges without overlaps, so that no key is read twice. */
+    /** Merges overlapping ranges, so that no key is read twice. */
     private static List<ByteRange> merged(List<ByteRange> ranges) {
         List<ByteRange> merged = new ArrayList<>();
         for (ByteRange next : ranges.stream()

@@ -40,11 +40,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Responds to the reads of {@code V3Client} from a snapshot, as etcd would to root, and rejects everything else. The snapshot has
- * no members, and its leases do not run out. Thread-safe.
+ * Serves the reads of {@code V3Client} from a snapshot, with the responses that etcd would give the root user. Rejects
+ * all other requests. The snapshot has no members, and its leases never expire. Thread-safe.
  */
 public final class SnapshotTransport implements V3Transport {
-    /** Reported as the version: from this one on, progress notifications are ordered after events, as ours are. */
+    /**
+     * The etcd version to report. It is the first version that orders progress notifications after events, as this
+     * transport does.
+     */
     private static final String BEHAVES_AS = "3.5.13";
 
     private final SnapshotIndex index;

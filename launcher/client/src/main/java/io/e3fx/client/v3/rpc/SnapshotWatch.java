@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** A watch of a snapshot: the retained events of its ranges, a progress notification, and then nothing until it is closed. */
+/**
+ * A watch on a snapshot. It delivers the retained events of its ranges and a progress notification, then stays idle
+ * until it is closed.
+ */
 final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
     private static final long PROGRESS_WATCH_ID = -1;
 
@@ -76,7 +79,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
                         response(info.revision()).setWatchId(PROGRESS_WATCH_ID).build());
     }
 
-    /** The header's revision is the one up to which all events have been delivered. */
+    /** Returns the next batch of events. The batch completes all events up to the revision in its header. */
     private WatchResponse events() throws IOException {
         WatchResponse.Builder response = WatchResponse.newBuilder();
         long revision = 0;
@@ -107,7 +110,7 @@ final class SnapshotWatch implements V3Transport.Responses<WatchResponse> {
         return WatchResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision));
     }
 
-    /** The only further message that a client sends is a progress request. */
+    /** Treats the message as a progress request, since the client sends nothing else on an open watch. */
     @Override
     public void send(Message message) {
         progressRequests.release();

@@ -92,7 +92,7 @@ public final class V3Calls {
         return new V3Calls(this, transport, revision, true).at(revision);
     }
 
-    /** The revision at which keys must be read; 0: the current one. */
+    /** The revision at which keys must be read; 0 for the current revision. */
     public long pinnedRevision() {
         return pinnedRevision;
     }
@@ -121,7 +121,7 @@ public final class V3Calls {
         return rotation;
     }
 
-    /** The separator of names in keys. */
+    /** The path separator in keys. */
     public char separator() {
         return options.separator();
     }
@@ -183,7 +183,7 @@ public final class V3Calls {
         return new V3Stream<>(rpc, open(rpc, List.of(request)));
     }
 
-    /** Logs in now, which otherwise the first call does. Does nothing without credentials. */
+    /** Logs in now instead of on the first call. Does nothing without credentials. */
     public void logIn() throws EtcdException, InterruptedException {
         var _ = rotation.execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
@@ -207,7 +207,7 @@ public final class V3Calls {
         T run(Optional<String> token) throws IOException, GrpcException, InterruptedException;
     }
 
-    /** Calls with a token; renews an outdated one once. */
+    /** Makes the call with the user's token. If the token is outdated, renews it and retries once. */
     private <T> T asUser(Endpoint endpoint, V3Method<?> rpc, Call<T> call)
             throws IOException, EtcdException, InterruptedException {
         try {
@@ -222,7 +222,8 @@ public final class V3Calls {
                 return call.run(login.token(endpoint));
             }
         } catch (GrpcException rejection) {
-            // A learner rejects a request before it looks at it: with status 14, since etcd 3.6 with 9.
+            // A learner rejects a request without processing it. The status is UNAVAILABLE, or FAILED_PRECONDITION
+            // since etcd 3.6.
             if (rejection.text().contains(LEARNER)) {
                 throw new NotSentException(rejection.text(), rejection);
             }
@@ -315,7 +316,7 @@ public final class V3Calls {
         return !isSerializable && readableKeys.refresh(this);
     }
 
-    /** The user that the cluster sees: that of the credentials, or else that of the client certificate. */
+    /** Returns the user name that the cluster sees, taken from the credentials or else from the client certificate. */
     Optional<String> userName() {
         return options.credentials().map(Credentials::user).or(options::certificateUser);
     }

@@ -77,7 +77,7 @@ public record V3Method<A extends Message>(
     public static final V3Method<LeaseLeasesResponse> LEASES =
             read("Lease/LeaseLeases", "lease/leases", LeaseLeasesResponse.parser(), LeaseLeasesResponse::getHeader);
 
-    /** A streaming method that can also be called once per request. */
+    /** Renews a lease. This is a streaming method, but it can also be called like a unary one. */
     public static final V3Method<LeaseKeepAliveResponse> KEEP_ALIVE = write(
             "Lease/LeaseKeepAlive",
             "lease/keepalive",

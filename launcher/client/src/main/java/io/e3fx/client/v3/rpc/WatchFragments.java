@@ -14,14 +14,14 @@ import java.io.InputStream;
  */
 final class WatchFragments {
 
-    /** A fragment ends with the first field that reaches this size. */
+    /** A fragment is complete as soon as a field brings it to this size. */
     static final int FRAGMENT_BYTES = 1 << 20;
 
     private final InputStream body;
     private final long maxFieldBytes;
     private int unreadBytes;
 
-    /** Reads one response of this length, and no byte after it. */
+    /** Prepares to read one response of {@code lengthBytes}, without consuming anything after it. */
     WatchFragments(InputStream body, int lengthBytes, long maxFieldBytes) {
         this.body = body;
         this.unreadBytes = lengthBytes;

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the positional arguments of a command. */
 final class Arguments {
 
-    /** Members accept no larger request. The limit also keeps a mistakenly piped file from exhausting the memory. */
+    /**
+     * The largest request that members accept. The limit also keeps a mistakenly piped file from exhausting the memory.
+     */
     private static final int MAX_VALUE_BYTES = 10 << 20;
 
     private Arguments() {}

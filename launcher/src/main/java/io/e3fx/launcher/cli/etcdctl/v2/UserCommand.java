@@ -79,7 +79,7 @@ final class UserCommand extends CommandGroup {
         return withName(argument, (session, name) -> {
             User user = session.send(client -> client.auth().user(name)).value();
             ctl.done("User: " + user.name());
-            // One more space for each role, as etcdctl prints it.
+            // etcdctl prints one extra leading space per role.
             return ctl.done("Roles: " + " ".repeat(user.roles().size()) + String.join(" ", user.roles()));
         });
     }

@@ -70,7 +70,7 @@ enum V3Flag {
         return defaultValue;
     }
 
-    /** The flag for picocli; {@link V3Arguments} reads the value. */
+    /** Returns the picocli option for this flag. {@link V3Arguments} reads its value. */
     OptionSpec spec(boolean isHidden) {
         String[] names = switch (this) {
             case WRITE_OUT -> new String[] {"-w", option()};

@@ -190,7 +190,7 @@ final class V3LeaseCommands {
     /**
      * Prints a response about one lease.
      *
-     * @param json adds its fields to those of the header, which etcdctl does not nest here
+     * @param json adds the response's fields to the header's fields; etcdctl prints both in one flat object
      */
     private static void show(V3Session session, Lease lease, String message, UnaryOperator<JsonObject> json)
             throws V3CommandException {

@@ -182,7 +182,10 @@ final class V3MemberCommands {
                 .toList();
     }
 
-    /** Omits Unix socket URLs, unless the member has no others: it must then be reported as unhealthy, not skipped. */
+    /**
+     * Omits Unix socket URLs. If the member has no other URLs they are kept, so that the member is reported as
+     * unhealthy instead of being skipped.
+     */
     static List<String> clientUrls(List<String> advertised) {
         List<String> supported =
                 advertised.stream().filter(url -> !isUnixSocket(url)).toList();

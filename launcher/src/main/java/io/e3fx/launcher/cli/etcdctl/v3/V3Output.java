@@ -30,7 +30,7 @@ final class V3Output {
         TABLE
     }
 
-    /** The names of a transaction's responses in etcdctl's JSON, which are those of Go's types. */
+    /** The Go type names that etcdctl's JSON uses for the responses within a transaction. */
     private static final Map<String, String> OPERATIONS = Map.of(
             "response_put", "ResponsePut",
             "response_range", "ResponseRange",
@@ -73,7 +73,7 @@ final class V3Output {
         console.out().println();
     }
 
-    /** One line of {@code -w fields}. */
+    /** Prints one line in the {@code -w fields} format. */
     void field(String name, Object value) {
         line("\"" + name + "\" : " + value);
     }
@@ -132,7 +132,7 @@ final class V3Output {
                 format.name().toLowerCase(Locale.ROOT) + " not supported as output format");
     }
 
-    /** Rows as {@code simple} or {@code table}. */
+    /** Prints rows in the {@code simple} or {@code table} format. */
     void rows(List<String> headings, List<List<String>> rows) {
         if (isSimple()) {
             rows.forEach(row -> line(String.join(", ", row)));

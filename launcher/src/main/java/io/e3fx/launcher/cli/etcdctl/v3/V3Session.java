@@ -126,7 +126,7 @@ final class V3Session implements AutoCloseable {
     private ClientLimits limits() {
         ClientLimits defaults = ClientLimits.defaults();
         Duration timeout = limit(V3Flag.COMMAND_TIMEOUT);
-        // A call is idle while it waits for its response.
+        // Waiting for a response counts as idle time, so the idle timeout must be at least the command timeout.
         Duration idleTimeout = Collections.max(List.of(timeout, defaults.idleTimeout()));
         return new ClientLimits(
                 limit(V3Flag.DIAL_TIMEOUT),

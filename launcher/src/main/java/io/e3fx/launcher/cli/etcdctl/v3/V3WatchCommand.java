@@ -48,7 +48,7 @@ final class V3WatchCommand {
         new V3WatchCommand(session, request).follow();
     }
 
-    /** Resumes a lost stream at the next member; fails when no member opens one. */
+    /** Prints events, and resumes on the next member if the stream is lost. Fails if no member accepts the watch. */
     private void follow() throws EtcdException, V3CommandException, InterruptedException {
         while (true) {
             try (V3Stream<WatchResponse> stream =
@@ -88,7 +88,8 @@ final class V3WatchCommand {
         }
         if (response.getEventsCount() > 0) {
             output.events(response);
-            // The header's revision is ahead of the events while the watch catches up.
+            // Resume after the last event, not after the header's revision, which is ahead of the events while the
+            // watch catches up.
             request.setStartRevision(response.getEventsList().getLast().getKv().getModRevision() + 1);
         } else if (request.getStartRevision() == 0) {
             request.setStartRevision(response.getHeader().getRevision() + 1);

@@ -51,7 +51,10 @@ public final class FakeGrpcMember implements AutoCloseable {
                 .start();
     }
 
-    /** Adds the response to one more call. The last one repeats; without any, calls get an empty message. */
+    /**
+     * Queues the response to one call. The last response is repeated for further calls. If none is queued, calls get an
+     * empty message.
+     */
     void respond(Status status, Message... messages) {
         script.add(new Response(status, List.of(messages)));
     }

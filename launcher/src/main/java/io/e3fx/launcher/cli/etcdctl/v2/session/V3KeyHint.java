@@ -16,15 +16,18 @@ final class V3KeyHint {
 
     private V3KeyHint() {}
 
-    /** Asks the member that reported the key missing. Empty after any other failure, and when v3 cannot be read. */
+    /**
+     * Looks up the key through v3 on the member that reported it missing. Returns empty if the failure is not "key not
+     * found", or if v3 cannot be read.
+     */
     static Optional<String> of(EtcdException failure, String key, ClientOptions options) throws InterruptedException {
         if (!(failure instanceof RejectedException rejected) || !rejected.is(Reason.NOT_FOUND)) {
             return Optional.empty();
         }
-        // --debug prints curl commands, and gRPC calls have none.
+        // Do not log this call: --debug prints curl commands, and a gRPC call has no curl equivalent.
         try (V3Client client =
                 new V3Client(List.of(rejected.endpoint().orElseThrow()), options.withListener((_, _, _) -> {}))) {
-            // foo and /foo are one key in v2, and two in v3.
+            // Try both spellings: foo and /foo are the same key in v2, but different keys in v3.
             for (String name : List.of(key, key.startsWith("/") ? key.substring(1) : "/" + key)) {
                 if (exists(client, name)) {
                     return Optional.of("Hint: '" + name + "' exists as a v3 key, and this command uses the v2 API."

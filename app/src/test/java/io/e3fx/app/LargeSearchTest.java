@@ -6,10 +6,12 @@ import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,16 +57,22 @@ class LargeSearchTest extends KitWindow {
         openPage(api);
         driver.expect("the directories", () -> driver.isInTree("/d0999"));
 
-        driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));
+        driver.choose(SearchTool.OPEN);
         driver.expect("the pane", () -> driver.hasFocus("#search-words"));
+        driver.type("/none");
+        driver.advance(Duration.ofMillis(400));
+        Hold unwanted = cluster.traffic().holdNextResponse(SentRequest::isRead);
+        driver.click("#search-values");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("VALUE 42");
+        unwanted.release();
         AtomicInteger reads = new AtomicInteger();
         Hold midway =
                 cluster.traffic().holdNextResponse(request -> request.isRead() && reads.incrementAndGet() == HELD_READ);
         driver.press(KeyCode.ENTER);
         driver.expect("hits during the scan", () -> !hits().isEmpty() && driver.isUsable("#search-stop"));
         midway.release();
-        driver.expect("the scan has finished", () -> driver.isUsable("#search-start"));
+        driver.expect("the scan has finished", () -> !driver.isUsable("#search-stop"));
         int found = (int) IntStream.range(0, all)
                 .filter(n -> value(n).contains("value 42"))
                 .count();
@@ -79,8 +87,8 @@ class LargeSearchTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("the search is running", () -> driver.isUsable("#search-stop"));
         driver.press(KeyCode.ESCAPE);
-        driver.expect("the search stops", () -> driver.isUsable("#search-start"));
-        assertThat(status()).endsWith("Stopped");
+        driver.expect("the search stops", () -> !driver.isUsable("#search-stop"));
+        assertThat(status()).startsWith("Stopped");
         first.release();
 
         String last = key(all - 1, keys);
@@ -88,16 +96,16 @@ class LargeSearchTest extends KitWindow {
                 .interact(() -> driver.robot()
                         .lookup("#search-words")
                         .queryTextInputControl()
-                        .setText(last));
-        driver.press(KeyCode.ENTER);
+                        .setText(last.substring(1)));
+        driver.click("#search-place");
         driver.expect("the last key", () -> hits().size() == 1);
-        driver.robot().clickOn(driver.label(last));
+        driver.robot().clickOn(driver.label(Key.of(last).label()));
         driver.expect("the key is opened", () -> driver.value().equals(value(all - 1)));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }
 
     private ObservableList<Hit> hits() {
-        return driver.robot().lookup("#search-table").<Hit>queryTableView().getItems();
+        return driver.robot().lookup("#search-results").<Hit>queryListView().getItems();
     }
 
     private String status() {

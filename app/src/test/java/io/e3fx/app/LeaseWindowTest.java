@@ -252,7 +252,7 @@ class LeaseWindowTest extends KitWindow {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.EXPIRING));
         driver.expect("the next expiry first", () -> expiringKeys().equals(List.of("/session/300", "/session/900")));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
-        driver.robot().clickOn(driver.label("/session/300"));
+        driver.press(KeyCode.DOWN);
         driver.click("#search-extend");
         confirm.run();
         driver.expect(
@@ -265,7 +265,7 @@ class LeaseWindowTest extends KitWindow {
     }
 
     private List<String> expiringKeys() {
-        return FxExtension.onFx(() -> driver.robot().lookup("#search-table").<Hit>queryTableView().getItems().stream()
+        return FxExtension.onFx(() -> driver.robot().lookup("#search-results").<Hit>queryListView().getItems().stream()
                 .map(hit -> hit.key().toString())
                 .toList());
     }

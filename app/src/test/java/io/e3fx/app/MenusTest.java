@@ -6,6 +6,7 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -57,7 +58,10 @@ class MenusTest extends KitWindow {
         connect();
         driver.reveal("/app/beta");
         driver.expect("the loaded keys", () -> driver.isInTree("/app/alpha"));
-        runInPalette("alph", "/app/alpha");
+        runInPalette("alph", "Find \u201calph\u201d");
+        driver.advance(Duration.ofMillis(400));
+        driver.press(KeyCode.ENTER);
+        driver.click("#search-close");
         driver.expect("the history", () -> driver.shows("Version 1, revision 2") && driver.shows("first"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 

@@ -256,7 +256,7 @@ class Pictures {
         dialog("new-key", AppCommand.NEW_KEY);
         show("/config/checkout");
         dialog("delete", AppCommand.DELETE);
-        dialog("go-to", AppCommand.GO_TO);
+
         dialog("new-in-order", AppCommand.NEW_IN_ORDER);
         show("/config/checkout/currency");
         dialog("write", AppCommand.WRITE);
@@ -394,12 +394,14 @@ class Pictures {
     private void tools() throws Exception {
         run(SearchTool.OPEN);
         driver.robot().interact(() -> ((TextInputControl) node("#search-words")).setText("internal"));
-        fire("#search-start");
-        driver.await("found", () -> driver.count("#search-table .table-row-cell:filled") > 0);
+        driver.await("the names", () -> driver.isUsable("#search-values"));
+        fire("#search-values");
+        driver.await("found", () -> driver.count("#search-results .list-cell:filled") > 0);
         picture("search");
         run(SearchTool.EXPIRING);
-        driver.await("found", () -> driver.isUsable("#search-start"));
+        driver.await("found", () -> !driver.isUsable("#search-stop"));
         picture("ending");
+        fire("#search-close");
         run(LogsTool.OPEN);
         picture("logs");
         show("/config/checkout");

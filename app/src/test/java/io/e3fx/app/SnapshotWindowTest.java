@@ -145,8 +145,9 @@ class SnapshotWindowTest extends KitWindow {
         driver.expect("the user", () -> driver.showsPartly("alice"));
         driver.choose(SearchTool.OPEN);
         driver.type("revo");
-        driver.press(KeyCode.ENTER);
-        driver.expect("the hit", () -> driver.showsPartly("/app/revoked"));
+        driver.advance(Duration.ofMillis(400));
+        driver.expect("the hit", () -> driver.shows("revoked") && driver.showsPartly("1 match"));
+        driver.press(KeyCode.ESCAPE);
         driver.reveal(Key.ROOT);
         driver.expect(
                 "the root",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.events.ObservedEvent;
+import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -273,14 +274,16 @@ class V3WindowTest extends KitWindow {
             driver.expect("the row " + row, () -> driver.shows(row));
             String exact = key.endsWith("\r") ? row : key;
             driver.robot().interact(() -> driver.workspace().run(AppCommand.GO_TO));
-            driver.expect("the dialog", () -> driver.hasFocus("#go-to-path"));
+            driver.expect("the field", () -> driver.hasFocus("#search-words"));
             driver.press(KeyCode.SHORTCUT, KeyCode.A);
             driver.type(exact);
             driver.press(KeyCode.ENTER);
+            driver.advance(Duration.ofMillis(400));
             driver.expect("the value of " + row, () -> driver.value().equals("value of " + row));
             driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_PATH));
             assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                     .isEqualTo(exact);
+            driver.click("#search-close");
         });
     }
 
@@ -341,18 +344,20 @@ class V3WindowTest extends KitWindow {
         driver.robot().interact(() -> driver.workspace().run(SearchTool.OPEN));
         driver.expect("the pane", () -> driver.hasFocus("#search-words"));
         driver.type("needle");
-        driver.press(KeyCode.ENTER);
-        driver.expect("found", () -> driver.shows("/deep/in/a/place"));
-        driver.robot().clickOn(driver.label("/deep/in/a/place"));
+        driver.advance(Duration.ofMillis(400));
+        driver.click("#search-values");
+        driver.robot().clickOn(driver.label("place"));
+        driver.click("#search-close");
         driver.expect("opened", () -> driver.value().equals("needle"));
         driver.robot().interact(() -> driver.workspace().run(SearchTool.BOOKMARK));
         driver.expect("the bookmark icon", () -> driver.count(".key-cell > .icon-star") == 1);
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
         driver.robot().interact(() -> driver.workspace().run(AppCommand.GO_TO));
-        driver.expect("the bookmark", () -> goToNames().contains("/deep/in/a/place"));
+        driver.expect("the bookmark", () -> foundKeys().contains("/deep/in/a/place"));
         driver.type("deep/o");
-        driver.expect("the name", () -> goToNames().equals(List.of("/deep/other")));
+        driver.advance(Duration.ofMillis(400));
+        driver.expect("the name", () -> foundKeys().equals(List.of("/deep/other")));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.DOWN);
         driver.press(KeyCode.ENTER);
@@ -495,8 +500,9 @@ class V3WindowTest extends KitWindow {
                 .toList();
     }
 
-    private List<String> goToNames() {
-        return FxExtension.onFx(() -> List.copyOf(
-                driver.robot().lookup("#go-to-names").<String>queryListView().getItems()));
+    private List<String> foundKeys() {
+        return FxExtension.onFx(() -> driver.robot().lookup("#search-results").<Hit>queryListView().getItems().stream()
+                .map(hit -> hit.key().toString())
+                .toList());
     }
 }

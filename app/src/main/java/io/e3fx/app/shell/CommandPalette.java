@@ -1,17 +1,11 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.keys.search.PathNames;
 import io.e3fx.app.page.PaletteAction;
-import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,7 +25,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * An overlay that lists menu items, the current page's actions and its keys, filtered as the user types. Enter or a
+ * An overlay that lists menu items, the current page's actions and a link to Find, filtered as the user types. Enter or a
  * click runs an entry; Escape or a change of focus closes the list. Confined to the FX thread.
  */
 final class CommandPalette extends VBox {
@@ -39,12 +33,9 @@ final class CommandPalette extends VBox {
     /** The number of rows that Page Up and Page Down move. */
     private static final int PAGE = 8;
 
-    /** Keys are looked up once typing has paused for this long. */
-    private static final Duration QUIET = Duration.ofMillis(150);
-
     private final List<Menu> menus;
     private final Supplier<Optional<Workspace>> page;
-    private final Latest lookup;
+
     private final TextField query = new TextField();
     private final ListView<PaletteEntry> list = new ListView<>();
     private final Texts texts;
@@ -52,10 +43,10 @@ final class CommandPalette extends VBox {
     private Optional<Workspace> searched = Optional.empty();
     private Runnable returnFocus = () -> {};
 
-    CommandPalette(List<Menu> menus, Supplier<Optional<Workspace>> page, Background background, Texts texts) {
+    CommandPalette(List<Menu> menus, Supplier<Optional<Workspace>> page, Texts texts) {
         this.menus = menus;
         this.page = page;
-        this.lookup = new Latest(background);
+
         this.texts = texts;
         getStyleClass().add("palette");
         query.setId("palette-query");
@@ -75,7 +66,7 @@ final class CommandPalette extends VBox {
         });
         visibleProperty().subscribe((_, _) -> {
             if (!isVisible()) {
-                lookup.cancel();
+
                 searched = Optional.empty();
                 commands = List.of();
                 list.getItems().clear();
@@ -114,36 +105,12 @@ final class CommandPalette extends VBox {
 
     private void filter(String typed) {
         list.getItems().setAll(PaletteEntry.matching(commands, typed));
-        lookup.cancel();
-        searched.filter(_ -> !typed.isBlank()).ifPresent(shown -> findKeys(shown, typed));
+
+        searched.filter(_ -> !typed.isBlank())
+                .ifPresent(shown -> list.getItems()
+                        .add(PaletteEntry.of(new PaletteAction(
+                                texts.get("tree.title"), texts.get("palette.find", typed), () -> shown.find(typed)))));
         select(0);
-    }
-
-    /**
-     * Lists a typed path immediately. Matching keys are appended later, below it, so that the selection does not move.
-     */
-    private void findKeys(Workspace shown, String typed) {
-        ClusterViewModel cluster = shown.cluster();
-        PathNames names = new PathNames(
-                cluster.keys().treeProperty().get(),
-                cluster.access(),
-                cluster.session().access());
-        boolean isPath = names.isPath(typed);
-        if (isPath) {
-            list.getItems().add(keyEntry(shown, typed, "palette.path"));
-        }
-        Key top = cluster.keys().top();
-        List<Key> bookmarks = cluster.bookmarks().pathsProperty().get();
-        lookup.run(QUIET, () -> names.matching(typed, top, bookmarks), paths -> {
-            paths.stream()
-                    .filter(path -> !isPath || !path.equals(typed))
-                    .forEach(path -> list.getItems().add(keyEntry(shown, path, "palette.key")));
-            select(list.getSelectionModel().getSelectedIndex());
-        });
-    }
-
-    private PaletteEntry keyEntry(Workspace shown, String path, String group) {
-        return PaletteEntry.of(new PaletteAction(texts.get(group), path, () -> shown.openKey(path)));
     }
 
     private void press(KeyEvent press) {

@@ -105,7 +105,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                         .orElse(Optional.empty()),
                 shown.map(page -> page.map(Workspace::commands).orElse(null)),
                 this::run);
-        palette = new CommandPalette(menu.bar().getMenus(), this::workspace, context.background(), context.texts());
+        palette = new CommandPalette(menu.bar().getMenus(), this::workspace, context.texts());
         register();
         BorderPane root = new BorderPane(tabs.pane(), top(menu), null, new VBox(notices, statusLine.bar()), null);
         root.getStyleClass().add("window");

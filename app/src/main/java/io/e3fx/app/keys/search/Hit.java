@@ -1,10 +1,11 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.DirectoryNode;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -17,9 +18,29 @@ import java.util.Optional;
 public record Hit(
         Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
 
-    /** Returns the hit with its updated expiration; absent if the key was removed or no longer expires. */
-    Optional<Hit> after(Event change) {
-        return change.isDelete() ? Optional.empty() : after(change.node());
+    /** The orders of the result list. */
+    enum Order {
+        KEY,
+        TTL,
+        MODIFIED,
+        VALUE;
+
+        Comparator<Hit> comparator() {
+            return switch (this) {
+                case KEY -> Comparator.comparing(Hit::key);
+                case TTL -> Comparator.comparing(hit -> hit.expiration().orElse(Instant.MAX));
+                case MODIFIED -> Comparator.comparingLong(Hit::modRevision).reversed();
+                case VALUE -> Comparator.comparing(Hit::excerpt);
+            };
+        }
+    }
+
+    Hit own() {
+        return new Hit(key.own(), isDirectory, excerpt, expiration, lease, modRevision);
+    }
+
+    TreeEntry entry() {
+        return new TreeEntry(key, isDirectory, "", !isDirectory, expiration, lease, modRevision, 0);
     }
 
     /** Returns the hit with the node's expiration; absent if the key no longer expires. */

@@ -24,8 +24,8 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
 
     /** The parts of a key that the pattern is matched against. */
     enum Place {
-        NAMES_AND_VALUES,
         NAMES,
+        NAMES_AND_VALUES,
         VALUES
     }
 
@@ -96,7 +96,7 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
             return Optional.empty();
         }
         if (words.isEmpty() || (place != Place.VALUES && isInName(node))) {
-            return Optional.of(Hit.of(node, preview(node)));
+            return Optional.of(Hit.of(node, wantsValues() ? preview(node) : ""));
         }
         if (place == Place.NAMES || node.value().isEmpty()) {
             return Optional.empty();

@@ -1,47 +1,41 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Scan;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Streams a subtree and reports the keys that match a query, without retaining their values. Used once, by one thread.
- */
+/** Collects the keys that match a query, without retaining their values. Run once, by one thread; any thread may read the hits. */
 final class Search implements Scan.Sink {
-
     /** The search stops at this many hits, which is more than a user would go through. */
     static final int MAX_HITS = 10_000;
-
-    /** The number of scanned keys between progress reports. */
-    private static final int STEP = 1_000;
-
-    /** An update from a running search. Immutable. */
-    sealed interface Update {
-        /** A key or directory was found. */
-        record Found(Hit hit) implements Update {}
-
-        /** The number of keys and directories scanned so far. */
-        record Scanned(long count) implements Update {}
-    }
+    /** The keys of one request for a typed path. */
+    static final int FIRST_KEYS = 500;
 
     /** The outcome of a search. Immutable. */
     sealed interface End {
         /**
-         * The whole subtree was scanned.
+         * All keys were scanned.
          *
          * @param deniedCount the number of v2 directories or v3 ranges that the user may not read
          */
         record Done(int deniedCount) implements End {}
+
+        /** Only the first page of a path was read. */
+        record FirstPage() implements End {}
 
         /** The search stopped at {@link #MAX_HITS} hits. */
         record Full() implements End {}
@@ -51,70 +45,107 @@ final class Search implements Scan.Sink {
     }
 
     private final Query query;
-    private final Consumer<? super Update> listener;
-    private final Set<Key> found = new HashSet<>();
-
-    private long scannedCount;
-
+    private final Key directory;
+    private final Optional<Bytes> prefix;
+    private final Runnable progressed;
+    private final NavigableMap<Key, Hit> found = new ConcurrentSkipListMap<>();
+    private final AtomicLong scanned = new AtomicLong();
+    private long maxKeys = Long.MAX_VALUE;
     /** The directory of the previous key; absent if the store reports its directories itself. */
     private Optional<Key> openDirectory = Optional.empty();
 
-    Search(Query query, Consumer<? super Update> listener) {
+    /**
+     * Creates a search below a directory.
+     *
+     * @param prefix if present, matches the keys that start with it instead of the query
+     */
+    Search(Query query, Key directory, Optional<Bytes> prefix, Runnable progressed) {
         this.query = query;
-        this.listener = listener;
+        this.directory = directory;
+        this.prefix = prefix;
+        this.progressed = progressed;
     }
 
-    /** Runs the search. Blocks; interruption cancels it. */
-    End run(KeyAccess keys, Key directory) throws EtcdException, InterruptedException {
+    List<Hit> hits() {
+        return List.copyOf(found.values());
+    }
+
+    long scannedKeys() {
+        return scanned.get();
+    }
+
+    boolean isByPrefix() {
+        return prefix.isPresent();
+    }
+
+    /** Scans all keys of the directory, from the cache if names suffice. Blocks; interruption cancels it. */
+    End run(KeyAccess keys, NameCache names) throws EtcdException, InterruptedException {
+        return read(
+                keys,
+                () -> (query.wantsValues() ? keys.scan(Scan.below(directory, true), this) : names.scan(this))
+                        .unreadable()
+                        .size());
+    }
+
+    /** Reads the keys with the prefix, until a page reaches the limit. Blocks; interruption cancels it. */
+    End complete(KeyAccess keys, KeyTree known, long limit) throws EtcdException, InterruptedException {
+        Bytes start = prefix.orElseThrow();
+        Key parent = Key.of(start, query.separator()).parent();
+        if (keys.revisions().isEmpty()) {
+            return read(keys, () -> {
+                var _ = keys.list(parent, new V2Children());
+                return 0;
+            });
+        }
+        maxKeys = limit;
+        End end = read(
+                keys,
+                () -> keys.scan(Scan.names(start, Bytes.EMPTY), this)
+                        .unreadable()
+                        .size());
+        if (end instanceof End.FirstPage) {
+            // One large directory may fill the page, but the tree may know its siblings.
+            known.directory(parent)
+                    .ifPresent(loaded -> loaded.children().forEach(child -> {
+                        if (child.isDirectory() && found.size() < MAX_HITS) {
+                            match(new DirectoryNode(child.key()));
+                        }
+                    }));
+        }
+        return end;
+    }
+
+    private End read(KeyAccess keys, Retries.Call<Integer> scan) throws EtcdException, InterruptedException {
         openDirectory = keys.revisions().map(_ -> directory);
         try {
-            return new End.Done(keys.scan(Scan.below(directory, query.wantsValues()), this)
-                    .unreadable()
-                    .size());
-        } catch (FullException _) {
-            return new End.Full();
+            return new End.Done(scan.call());
+        } catch (LimitException limit) {
+            return limit.end;
         } catch (Query.TooSlowException slow) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
             return new End.TooSlow(slow.key());
-        } finally {
-            listener.accept(new Update.Scanned(scannedCount));
         }
     }
 
     @Override
     public void entry(KeyEntry entry) {
         if (openDirectory.isPresent()) {
-            // The tree shows prefixes as directories, so the search matches prefixes too. Keys with the same prefix
-            // arrive consecutively.
+            // The tree shows prefixes as directories, so they are found too.
             Key parent = entry.key().parent();
-            Deque<KeyNode> entered = new ArrayDeque<>();
             for (Key above = parent; !openDirectory.get().isAtOrBelow(above); above = above.parent()) {
-                entered.push(new DirectoryNode(above));
+                match(new DirectoryNode(above));
             }
-            entered.forEach(this::match);
             openDirectory = Optional.of(parent);
         }
         match(entry);
+        scanned.incrementAndGet();
     }
 
     @Override
-    public void subdirectory(DirectoryNode directory) {
-        match(directory);
-    }
-
-    private void match(KeyNode node) {
-        scannedCount++;
-        if (scannedCount % STEP == 0) {
-            listener.accept(new Update.Scanned(scannedCount));
-        }
-        query.hit(node).filter(hit -> found.add(hit.key())).ifPresent(hit -> {
-            listener.accept(new Update.Found(hit));
-            if (found.size() == MAX_HITS) {
-                throw new FullException();
-            }
-        });
+    public void subdirectory(DirectoryNode child) {
+        match(child);
     }
 
     @Override
@@ -122,12 +153,96 @@ final class Search implements Scan.Sink {
         return query.wantsTime() && query.hitIgnoringTtl(entry).isPresent();
     }
 
-    /** Aborts the scan at the hit limit. */
-    private static final class FullException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+    @Override
+    public void pageEnded(Scan.Page page) {
+        if (!page.isLast() && scanned.get() >= maxKeys) {
+            throw new LimitException(new End.FirstPage());
+        }
+        progressed.run();
+    }
 
-        FullException() {
-            super("result limit reached", null, false, false);
+    private void match(KeyNode node) {
+        Optional<Hit> match = prefix.isPresent()
+                ? prefix.filter(node.key().bytes()::startsWith).map(_ -> Hit.of(node, ""))
+                : query.hit(node);
+        if (match.isEmpty()) {
+            return;
+        }
+        if (found.size() >= MAX_HITS) {
+            throw new LimitException(new End.Full());
+        }
+        Hit hit = match.get();
+        Hit other = found.put(hit.key(), hit);
+        if (other != null && other.isDirectory() != hit.isDirectory()) {
+            // As in the tree, so that an action on the key does not reach the keys below it.
+            found.put(hit.key(), hit.isDirectory() ? hit : other);
+            found.put(hit.key().own(), (hit.isDirectory() ? other : hit).own());
+        }
+    }
+
+    /**
+     * Applies a change after the search has ended.
+     *
+     * @param addsHits whether to match the key; only for a query that is cheap and needs no value
+     * @return false if the hits may no longer be what a new search would find
+     */
+    boolean apply(Event event, boolean addsHits) {
+        Key key = event.node().key();
+        if (event.isDelete() && event.node() instanceof DirectoryNode) {
+            found.tailMap(key).keySet().stream()
+                    .takeWhile(hit -> hit.bytes().startsWith(key.bytes()))
+                    .filter(hit -> hit.isAtOrBelow(key))
+                    .forEach(found::remove);
+            return true;
+        }
+        Key listed = event.node() instanceof KeyEntry && found.containsKey(key.own()) ? key.own() : key;
+        if (event.isDelete()) {
+            found.remove(listed);
+            // A v3 directory disappears with its last key, and may have no event.
+            return openDirectory.isEmpty()
+                    || key.ancestors().stream().filter(found::containsKey).allMatch(this::hasHitsBelow);
+        }
+        if (!key.bytes().startsWith(prefix.orElse(directory.prefix()))) {
+            return true;
+        }
+        if (addsHits && found.size() < MAX_HITS) {
+            match(event.node().at(listed));
+            return true;
+        }
+        if (query.wantsTime()) {
+            found.computeIfPresent(listed, (_, hit) -> hit.after(event.node()).orElse(null));
+        }
+        return !query.wantsValues()
+                && query.filter().changedAfter() == 0
+                && event.prevNode().isPresent();
+    }
+
+    private boolean hasHitsBelow(Key parent) {
+        Key next = found.ceilingKey(Key.of(parent.prefix(), parent.separator()));
+        return next != null && next.isAtOrBelow(parent);
+    }
+
+    /** The v2 API has no ranges, so a path is completed from its directory. */
+    private final class V2Children implements Listing {
+        @Override
+        public void begin() {}
+
+        @Override
+        public void child(KeyNode child) {
+            match(child);
+        }
+
+        @Override
+        public void received(long bytes) {}
+    }
+
+    private static final class LimitException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        private final transient End end;
+
+        LimitException(End end) {
+            super("limit reached", null, false, false);
+            this.end = end;
         }
     }
 }

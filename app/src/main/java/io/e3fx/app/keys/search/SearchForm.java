@@ -1,153 +1,189 @@
 package io.e3fx.app.keys.search;
 
+import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.ui.ChoiceNames;
+import atlantafx.base.theme.Tweaks;
+import io.e3fx.app.keys.search.SearchViewModel.Trigger;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.Property;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
-import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The input form of the Search pane. */
+/** The Find field, its menu of options, and a removable chip for each option that is set. */
 final class SearchForm extends VBox {
-
     private final Texts texts;
-    private final HBox first;
     private final Key top;
-    private final Consumer<SearchInput> search;
-    private final TextField words = new TextField();
-    private final ToggleButton matchesCase;
-    private final ToggleButton isExpression;
-    private final ComboBox<Query.Place> place;
-    private final ComboBox<SearchInput.Lifetime> lifetime;
-    private final ComboBox<SearchInput.Size> size;
-    private final ComboBox<SearchInput.Change> change;
-    private final Button directory;
-    private final Button start;
-    private final Button stop;
-    private Key below;
+    private final Consumer<Trigger> changed;
+    private final CustomTextField words = new CustomTextField();
+    private final MenuButton options = new MenuButton("", new IconView(Icon.FILTER));
+    private final FlowPane chips = new FlowPane();
+    private final List<Runnable> resets = new ArrayList<>();
+    private final ObjectProperty<Key> directory;
+    private final Property<Boolean> matchesCase;
+    private final Property<Boolean> isExpression;
+    private final Property<Query.Place> place;
+    private final Property<SearchInput.Lifetime> lifetime;
+    private final Property<SearchInput.Size> size;
+    private final Property<SearchInput.Change> change;
+    private final Property<Hit.Order> order;
+    private boolean isResetting;
 
-    /**
-     * Creates an empty form.
-     *
-     * @param top the page's top directory
-     * @param search receives the submitted input
-     */
-    SearchForm(Texts texts, Key top, Consumer<SearchInput> search, Runnable stopping) {
+    SearchForm(Texts texts, Key top, Consumer<Trigger> changed) {
         this.texts = texts;
         this.top = top;
-        this.below = top;
-        this.search = search;
-        getStyleClass().add("find-bar");
+        this.changed = changed;
         words.setId("search-words");
         words.setPromptText(texts.get("search.words"));
         words.setAccessibleText(texts.get("search.words"));
-        words.getStyleClass().add(Styles.SMALL);
-        words.setMinWidth(120);
-        words.setMaxWidth(420);
-        words.setOnAction(_ -> search());
-        HBox.setHgrow(words, Priority.ALWAYS);
-        matchesCase = toggle("find.case", "search-case");
-        isExpression = toggle("find.expression", "search-expression");
+        words.setLeft(new IconView(Icon.SEARCH));
+        options.setId("search-options");
+        options.setAccessibleText(texts.get("search.options"));
+        options.setTooltip(new Tooltip(texts.get("search.options")));
+        options.getStyleClass().addAll(Styles.FLAT, Styles.BUTTON_ICON, Tweaks.NO_ARROW);
+        options.setMinWidth(USE_PREF_SIZE);
+        directory = new SimpleObjectProperty<>(top);
+        chip("directory", directory, key -> texts.get("search.below", key.toString()));
+        matchesCase = toggle("case");
+        isExpression = toggle("expression");
         place = choice("place", Query.Place.values());
         lifetime = choice("lifetime", SearchInput.Lifetime.values());
         size = choice("size", SearchInput.Size.values());
         change = choice("change", SearchInput.Change.values());
-        directory = Nodes.button(Icon.CLOSE, "", () -> prompt(top), Styles.SMALL);
-        directory.setId("search-directory");
-        directory.setTooltip(new Tooltip(texts.get("search.everywhere")));
-        start = Nodes.button(Icon.SEARCH, texts.get("find.query"), this::search, Styles.SMALL, Styles.ACCENT);
-        start.setId("search-start");
-        stop = Nodes.button(Icon.STOP, texts.get("search.stop"), stopping, Styles.SMALL);
-        stop.setId("search-stop");
-        start.setMinWidth(USE_PREF_SIZE);
-        stop.setMinWidth(USE_PREF_SIZE);
-        first = new HBox(words, matchesCase, isExpression, start, stop);
-        first.setAlignment(Pos.CENTER_LEFT);
-        first.getStyleClass().add("find-row");
-        FlowPane choices = new FlowPane(directory, place, lifetime, size, change);
-        choices.getStyleClass().add("search-choices");
-        getChildren().addAll(first, choices);
-        Nodes.show(directory, false);
-        showRunning(false);
+        order = choice("order", Hit.Order.values());
+        words.textProperty().subscribe((_, _) -> report(Trigger.TYPING));
+        Stream.of(directory, matchesCase, isExpression, place, lifetime, size, change)
+                .forEach(option -> option.subscribe((_, _) -> report(Trigger.REQUEST)));
+        chips.getStyleClass().add("search-chips");
+        getChildren()
+                .addAll(
+                        Nodes.row("search-field", Nodes.grow(words), options),
+                        Nodes.shownWhen(chips, Bindings.isNotEmpty(chips.getChildren())));
     }
 
-    /** Restricts the search to this directory and focuses the query field. */
-    void prompt(Key next) {
-        below = next;
-        directory.setText(texts.get("search.below", next.toString()));
-        Nodes.show(directory, !next.equals(top));
+    CustomTextField field() {
+        return words;
+    }
+
+    ObservableValue<Hit.Order> order() {
+        return order;
+    }
+
+    SearchInput input() {
+        return new SearchInput(
+                directory.get(),
+                words.getText(),
+                matchesCase.getValue() ? TimedPattern.Case.EXACT : TimedPattern.Case.IGNORED,
+                isExpression.getValue() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
+                place.getValue(),
+                new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue()));
+    }
+
+    /** Restricts the search to this directory and focuses the field. */
+    void prompt(Key below) {
+        directory.set(below);
         words.requestFocus();
         words.selectAll();
     }
 
+    void type(String text) {
+        words.requestFocus();
+        words.setText(text);
+        words.end();
+    }
+
+    void searchValues() {
+        place.setValue(Query.Place.NAMES_AND_VALUES);
+    }
+
     /** Searches for keys that expire within the selected time, or within an hour if none is selected. */
     void searchExpiring() {
+        SearchInput.Lifetime selected = lifetime.getValue();
+        reset();
+        prompt(top);
+        order.setValue(Hit.Order.TTL);
+        lifetime.setValue(selected == SearchInput.Lifetime.ANY ? SearchInput.Lifetime.HOUR : selected);
+    }
+
+    /** Clears the text and all options. */
+    void reset() {
+        isResetting = true;
         words.clear();
-        if (lifetime.getValue() == SearchInput.Lifetime.ANY) {
-            lifetime.setValue(SearchInput.Lifetime.HOUR);
-        }
-        size.setValue(SearchInput.Size.ANY);
-        change.setValue(SearchInput.Change.ANY);
-        search();
+        resets.forEach(Runnable::run);
+        isResetting = false;
+        report(Trigger.TYPING);
     }
 
-    /** Appends the status and the result actions to the first row. */
-    void addBeside(Node... nodes) {
-        first.getChildren().addAll(nodes);
-    }
-
-    /** Replaces the search button with a stop button while a search is running. */
-    void showRunning(boolean isRunning) {
-        boolean hadFocus = stop.isFocused();
-        Nodes.show(stop, isRunning);
-        Nodes.show(start, !isRunning);
-        if (hadFocus && !isRunning) {
-            start.requestFocus();
+    private void report(Trigger trigger) {
+        if (!isResetting) {
+            changed.accept(trigger);
         }
     }
 
-    private void search() {
-        search.accept(new SearchInput(
-                below,
-                words.getText(),
-                matchesCase.isSelected() ? TimedPattern.Case.EXACT : TimedPattern.Case.IGNORED,
-                isExpression.isSelected() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
-                place.getValue(),
-                new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue())));
+    private Property<Boolean> toggle(String name) {
+        CheckMenuItem item = new CheckMenuItem(texts.get("find." + name));
+        options.getItems().add(item);
+        chip(name, item.selectedProperty(), _ -> item.getText());
+        return item.selectedProperty();
     }
 
-    private ToggleButton toggle(String name, String id) {
-        ToggleButton toggle = new ToggleButton(texts.get(name + ".sign"));
-        toggle.setId(id);
-        toggle.getStyleClass().addAll(Styles.SMALL, "find-option");
-        toggle.setTooltip(new Tooltip(texts.get(name)));
-        toggle.setAccessibleText(texts.get(name));
-        toggle.setMinWidth(USE_PREF_SIZE);
-        return toggle;
+    private <T> Property<T> choice(String name, T[] choices) {
+        Property<T> value = new SimpleObjectProperty<>(choices[0]);
+        Function<T, String> text = choice -> texts.get("search." + name + "." + choice);
+        Menu menu = new Menu(texts.get("search." + name));
+        ToggleGroup group = new ToggleGroup();
+        for (T choice : choices) {
+            RadioMenuItem item = new RadioMenuItem(text.apply(choice));
+            item.setToggleGroup(group);
+            item.setOnAction(_ -> value.setValue(choice));
+            value.subscribe(now -> item.setSelected(now.equals(choice)));
+            menu.getItems().add(item);
+        }
+        options.getItems().add(menu);
+        chip(name, value, text);
+        return value;
     }
 
-    private <T extends Enum<T>> ComboBox<T> choice(String name, T[] choices) {
-        ComboBox<T> box = new ComboBox<>();
-        box.setId("search-" + name);
-        box.setAccessibleText(texts.get("search." + name));
-        box.setConverter(new ChoiceNames<>(texts, "search." + name + "."));
-        box.getItems().setAll(List.of(choices));
-        box.setValue(choices[0]);
-        box.getStyleClass().add(Styles.SMALL);
-        return box;
+    private <T> void chip(String name, Property<T> option, Function<T, String> text) {
+        T initial = option.getValue();
+        resets.add(() -> option.setValue(initial));
+        Button chip = Nodes.button(
+                Icon.CLOSE,
+                "",
+                () -> {
+                    words.requestFocus();
+                    option.setValue(initial);
+                },
+                Styles.SMALL);
+        chip.setId("search-" + name);
+        chip.maxWidthProperty().bind(widthProperty());
+        option.subscribe((_, now) -> {
+            chip.setText(text.apply(now));
+            chip.setAccessibleText(texts.get("search.remove", chip.getText()));
+            chips.getChildren().remove(chip);
+            if (!now.equals(initial)) {
+                chips.getChildren().add(chip);
+            }
+        });
     }
 }

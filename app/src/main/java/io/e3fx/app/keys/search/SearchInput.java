@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -60,6 +61,27 @@ record SearchInput(
         ANY,
         /** Since the page of the cluster was opened. */
         SINCE_OPENED
+    }
+
+    /** Whether there is nothing to search for. */
+    boolean isEmpty() {
+        return words.isEmpty() && choices.equals(Choices.ANY);
+    }
+
+    /** Whether the text can only be the start of a key, rather than any part of it. */
+    boolean isAbsolute(char separator) {
+        return words.indexOf(separator) == 0 || words.startsWith("\"");
+    }
+
+    /** The prefix to look up, if the text is a path into the directory and no option needs a scan. */
+    Optional<Bytes> prefix(char separator) {
+        boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);
+        if (!isPlain || (words.indexOf(separator) < 0 && !isAbsolute(separator))) {
+            return Optional.empty();
+        }
+        Bytes typed = Bytes.parse(words);
+        return Optional.of(directory.prefix().startsWith(typed) ? directory.prefix() : typed)
+                .filter(start -> start.startsWith(directory.prefix()));
     }
 
     /**

@@ -1,30 +1,36 @@
 package io.e3fx.app.keys.search;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.search.SearchViewModel.State;
+import io.e3fx.app.keys.search.SearchViewModel.Trigger;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
-import io.e3fx.app.page.Tool;
-import io.e3fx.app.page.ToolPanes;
-import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.TtlRun;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ListView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
-/** The pane that finds keys in the whole cluster. Confined to the FX thread. */
-public final class SearchTool implements SearchView.Actions, Tool {
-
-    private static final String ID = "search";
-
-    /** Opens the search form for the whole cluster. */
+/** Find: the field above the tree, the results that replace the tree, and the bookmarks. Confined to the FX thread. */
+public final class SearchTool {
+    /** Focuses the field for the whole cluster. */
     public static final AppCommand OPEN =
             new AppCommand("search", Icon.SEARCH, "Shortcut+Shift+F", AppCommand.Place.FIND);
 
-    /** Opens the search form for the selected directory. */
+    /** Focuses the field for the selected directory. */
     public static final AppCommand BELOW = new AppCommand("searchBelow", AppCommand.Place.FIND);
 
     /** Lists the keys that expire soon. */
@@ -37,52 +43,120 @@ public final class SearchTool implements SearchView.Actions, Tool {
     public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, EXPIRING, BOOKMARK);
 
     private final Page page;
-    private final OperationCommands operations;
+    private final KeyTreeViewModel keys;
+    private final CommandTable commands;
     private final MarkedKeys bookmarks;
+    private final SearchViewModel model;
+    private final SearchForm form;
     private final SearchView view;
+    private final char separator;
+    /** Whether Enter was pressed before there was a result to open. */
+    private boolean isOpenPending;
 
-    /**
-     * Creates the tool for the page's cluster.
-     *
-     * @param operations runs bulk operations on the results
-     */
-    public SearchTool(Page page, OperationCommands operations, MarkedKeys bookmarks) {
-        this.bookmarks = bookmarks;
+    /** Creates the controls and registers their commands. */
+    public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
         this.page = page;
-        this.operations = operations;
-        PageContext context = page.context();
-        KeyspaceSession session = page.cluster().session();
-        SearchViewModel model = new SearchViewModel(
-                page.cluster().access(),
-                page.cluster().keys().top(),
-                session.access().separator(),
-                context.background());
-        view = new SearchView(model, context.texts(), context.failureMessages(), this, context.clock());
-        page.cluster().onWatchUpdates(view::accept);
-    }
-
-    @Override
-    public void addTo(CommandTable commands, ToolPanes panes) {
-        page.scope().add(this::close);
-        if (page.cluster().session().isSnapshot()) {
-            view.stopCountdown();
-        }
-        panes.add(ID, page.text("search.title"), Icon.SEARCH, view);
-        commands.on(OPEN, () -> prompt(panes, page.cluster().keys().top()))
-                .on(BELOW, () -> prompt(panes, page.cluster().selectedDirectory()))
-                .on(EXPIRING, () -> {
-                    prompt(panes, page.cluster().keys().top());
-                    view.searchExpiring();
-                })
+        this.commands = commands;
+        this.bookmarks = bookmarks;
+        ShownCluster cluster = page.cluster();
+        keys = cluster.keys();
+        separator = cluster.session().access().separator();
+        model = new SearchViewModel(
+                cluster::source,
+                keys.treeProperty()::get,
+                separator,
+                page.context().background());
+        form = new SearchForm(page.context().texts(), keys.top(), this::search);
+        view = new SearchView(page, model, form, commands, operations, this::open);
+        Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
+        Button clear = Nodes.iconButton(Icon.CLOSE, page.text("search.close"), this::leave, Styles.SMALL, "clear");
+        clear.setId("search-close");
+        clear.setFocusTraversable(false);
+        form.field().setRight(Nodes.shownWhen(clear, view.visibleProperty()));
+        form.field().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+        form.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
+        view.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
+        view.visibleProperty()
+                .subscribe((_, isShown) ->
+                        keys.selectedProperty().get().filter(_ -> !isShown).ifPresent(keys::reveal));
+        model.resultsProperty().subscribe((_, _) -> openIfPending());
+        cluster.onWatchUpdates(model::accept);
+        page.scope().add(cluster.sourceProperty().subscribe((_, _) -> {
+            model.forgetNames();
+            search(Trigger.TYPING);
+        }));
+        page.scope().add(model::close);
+        commands.on(OPEN, () -> form.prompt(keys.top()))
+                .on(AppCommand.GO_TO, this::goTo)
+                .on(BELOW, () -> form.prompt(cluster.selectedDirectory()))
+                .on(EXPIRING, form::searchExpiring)
                 .toggle(
                         BOOKMARK,
-                        bookmarks.isMarked(page.cluster().keys().selectedProperty()),
-                        () -> page.cluster().keys().selectedProperty().get().ifPresent(this::mark));
+                        bookmarks.isMarked(keys.selectedProperty()),
+                        () -> keys.selectedProperty().get().ifPresent(this::mark))
+                .offer(() -> bookmarks.pathsProperty().get().stream()
+                        .map(key -> new PaletteAction(page.text("search.bookmarks"), key.toString(), () -> reveal(key)))
+                        .toList());
+    }
+
+    public Node field() {
+        return form;
+    }
+
+    /** The results, which are visible while there is something to search for. */
+    public Node results() {
+        return view;
+    }
+
+    /** The control of the results that takes the focus. */
+    public ListView<Hit> list() {
+        return view.list();
+    }
+
+    public void setDenied(Set<AppCommand> denied) {
+        view.setDenied(denied);
+    }
+
+    /** Starts a new search as if the text had been typed. */
+    public void find(String text) {
+        form.reset();
+        form.type(text);
+    }
+
+    /** Reads the names and the results again. */
+    public void refresh() {
+        model.forgetNames();
+        model.repeat();
+    }
+
+    public void toggleBookmarks() {
+        if (model.state() instanceof State.Bookmarks) {
+            leave();
+        } else {
+            find("");
+            showBookmarks();
+        }
+    }
+
+    private void showBookmarks() {
+        model.showBookmarks(bookmarks.pathsProperty().get().stream()
+                .map(key -> new Hit(key, keys.isDirectory(key), "", Optional.empty(), 0, 0))
+                .toList());
+    }
+
+    private void goTo() {
+        find("");
+        if (!bookmarks.pathsProperty().get().isEmpty()) {
+            showBookmarks();
+        }
     }
 
     private void mark(Key path) {
         boolean isDone = bookmarks.toggle(path);
         boolean isMarked = bookmarks.pathsProperty().get().contains(path);
+        if (model.state() instanceof State.Bookmarks) {
+            showBookmarks();
+        }
         if (isDone) {
             page.host().toast(page.text(isMarked ? "bookmark.set" : "bookmark.removed", path.toString()));
         } else {
@@ -90,44 +164,95 @@ public final class SearchTool implements SearchView.Actions, Tool {
         }
     }
 
-    private void prompt(ToolPanes panes, Key directory) {
-        panes.open(ID);
-        view.prompt(directory);
+    private void search(Trigger trigger) {
+        isOpenPending = false;
+        model.search(form.input(), trigger);
     }
 
-    @Override
-    public void open(Key key) {
-        page.cluster().keys().reveal(key);
+    private void pressed(KeyEvent press) {
+        Optional<String> completion = press.getCode() == KeyCode.TAB && !press.isShiftDown() && !press.isControlDown()
+                ? completion()
+                : Optional.empty();
+        if (completion.isPresent()) {
+            form.type(completion.get());
+        } else if (press.getCode() == KeyCode.DOWN) {
+            list().getItems().stream()
+                    .findFirst()
+                    .ifPresentOrElse(view::select, () -> commands.run(AppCommand.FOCUS_TREE));
+        } else if (press.getCode() != KeyCode.ENTER) {
+            return;
+        } else if (model.state() instanceof State.Waiting || model.state() instanceof State.Stopped) {
+            search(Trigger.REQUEST);
+        } else {
+            isOpenPending = true;
+            openIfPending();
+        }
+        press.consume();
     }
 
-    @Override
-    public void copy(String text) {
-        page.host().copy(text, page.text("search.copied"));
+    /** The typed path, extended to the end of the first result's segment. */
+    private Optional<String> completion() {
+        return list().getItems().stream()
+                .findFirst()
+                .filter(_ -> model.resultsProperty().get().isByPrefix())
+                .map(hit -> (hit.isDirectory() ? hit.key().prefix() : hit.key().bytes()).toString())
+                .filter(text -> !text.equals(form.input().words()));
     }
 
-    @Override
-    public void delete(List<Key> keys) {
-        operations.deleteAll(keys);
+    /** Opens the key that was typed, or else the first result. A path without results may be a hidden or deleted key. */
+    private void openIfPending() {
+        List<Hit> hits = list().getItems();
+        if (!isOpenPending || (hits.isEmpty() && model.state() instanceof State.Running)) {
+            return;
+        }
+        isOpenPending = false;
+        if (!form.field().equals(form.getScene().getFocusOwner())) {
+            return;
+        }
+        String text = form.input().words();
+        Bytes typed = Bytes.parse(text);
+        Optional<Hit> exact =
+                hits.stream().filter(hit -> hit.key().bytes().equals(typed)).findFirst();
+        if (exact.isEmpty()
+                && model.resultsProperty().get().isByPrefix()
+                && (hits.isEmpty() || text.endsWith(String.valueOf(separator)))) {
+            reveal(page.cluster().session().access().path(text));
+        } else if (!hits.isEmpty()) {
+            open(exact.orElse(hits.getFirst()));
+        }
     }
 
-    @Override
-    public void changeTtl(List<Key> keys) {
-        operations.askTtl(keys);
+    private void open(Hit hit) {
+        if (hit.isDirectory()) {
+            reveal(hit.key());
+            keys.open(hit.key());
+            return;
+        }
+        if (!List.of(hit).equals(list().getSelectionModel().getSelectedItems())) {
+            view.select(hit);
+        }
+        commands.run(AppCommand.OPEN_IN_TAB);
     }
 
-    /** Extends the TTLs as a refresh, which neither resends the values nor notifies watchers. */
-    @Override
-    public void extend(List<Key> keys, Duration more) {
-        operations.changeTtl(keys, new TtlRun.Change.Extend(more), TtlRun.Notice.QUIET);
+    private void escape(KeyEvent press) {
+        if (press.getCode() == KeyCode.ESCAPE) {
+            press.consume();
+            isOpenPending = false;
+            if (model.state() instanceof State.Running) {
+                model.stop();
+            } else {
+                leave();
+            }
+        }
     }
 
-    @Override
-    public void removeTtl(List<Key> keys) {
-        operations.changeTtl(keys, new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
+    private void reveal(Key key) {
+        keys.reveal(key);
+        leave();
     }
 
-    private void close() {
-        view.close();
-        operations.close();
+    private void leave() {
+        form.reset();
+        commands.run(AppCommand.FOCUS_TREE);
     }
 }

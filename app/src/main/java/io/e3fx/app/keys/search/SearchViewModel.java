@@ -1,205 +1,287 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.search.Search.End;
-import io.e3fx.app.keys.search.Search.Update;
+import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.LeaseExpirations;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableList;
-import javafx.util.Subscription;
 
-/** Runs one cluster search at a time and lists the hits as they arrive. Confined to the FX thread. */
-public final class SearchViewModel implements AutoCloseable {
-
+/** Runs one search at a time, lists the hits as they arrive, and keeps them current. Confined to the FX thread. */
+final class SearchViewModel implements AutoCloseable {
     /** The state of the latest search. Immutable. */
     sealed interface State {
-        /** No search has been started. */
+        /** There is nothing to search for. */
         record None() implements State {}
+
+        record Bookmarks() implements State {}
+
+        /** The search needs values, which are read only on request. */
+        record Waiting() implements State {}
 
         /** The regular expression is invalid. The message comes from its parser. */
         record InvalidPattern(String message) implements State {}
 
         record Running() implements State {}
 
-        /** The search was cancelled. */
         record Stopped() implements State {}
 
-        /** The search finished without being cancelled. */
         record Ended(End end) implements State {}
 
-        /** The remaining keys could not be read. */
         record Failed(EtcdException failure) implements State {}
     }
 
-    private final KeyAccess keys;
-    private final Key top;
+    /** Why a search starts, which decides how much it may read. */
+    enum Trigger {
+        /** Waits for a pause, and reads no values. */
+        TYPING,
+        REQUEST,
+        /** Reads beyond the first page of a path. */
+        MORE,
+        /** Matches a path anywhere in the names. */
+        ALL_NAMES
+    }
+
+    /**
+     * What the list shows. Immutable.
+     *
+     * @param isOutdated whether keys may have changed in a way that the hits do not reflect
+     */
+    record Results(State state, List<Hit> hits, long scannedKeys, boolean isByPrefix, boolean isOutdated) {}
+
+    private static final Duration PATH_DEBOUNCE = Duration.ofMillis(100);
+    private static final Duration SCAN_DEBOUNCE = Duration.ofMillis(250);
+    /** The cached names are released this long after the last search. */
+    private static final Duration CACHE_RETENTION = Duration.ofMinutes(10);
+
+    private static final int MAX_PENDING_EVENTS = 5_000;
+
+    private final Supplier<KeySource> source;
+    private final Supplier<KeyTree> tree;
     private final char separator;
-    private final Background background;
-    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.None());
-    private final ReadOnlyObjectWrapper<Long> scanned = new ReadOnlyObjectWrapper<>(0L);
-    private final ObservableList<Hit> hits = FXCollections.observableArrayList();
+
+    private final Latest reads;
+    private final Latest release;
     private final LeaseExpirations leases;
-    private Subscription inFlight = Subscription.EMPTY;
+    private final FxBatch<Boolean> progress;
+    private final ReadOnlyObjectWrapper<Results> results =
+            new ReadOnlyObjectWrapper<>(new Results(new State.None(), List.of(), 0, false, false));
+    /** The changes during a search, which reads an earlier revision. */
+    private final List<Event> pending = new ArrayList<>();
+
+    private Optional<NameCache> names = Optional.empty();
+    private Optional<Search> search = Optional.empty();
+    private Runnable repeat = () -> {};
     private long openedIndex;
+    private boolean isWatching = true;
+    private boolean isOutdated;
     private boolean isTimed;
-    private int generation;
+    private boolean isLiteralName;
 
-    /**
-     * Creates an idle model.
-     *
-     * @param top the page's top directory
-     * @param separator the path separator in keys
-     */
-    public SearchViewModel(KeyAccess keys, Key top, char separator, Background background) {
-        this.keys = keys;
-        this.top = top;
+    SearchViewModel(Supplier<KeySource> source, Supplier<KeyTree> tree, char separator, Background background) {
+        this.source = source;
+        this.tree = tree;
         this.separator = separator;
-        this.background = background;
-        this.leases = new LeaseExpirations(keys, background, this::loadTtls);
+
+        reads = new Latest(background);
+        release = new Latest(background);
+        leases = new LeaseExpirations(source.get().keys(), background, this::loadTtls);
+        progress = FxBatch.throttled(background.mailbox(), _ -> update());
     }
 
-    /** The page's top directory. */
-    Key top() {
-        return top;
+    ReadOnlyObjectProperty<Results> resultsProperty() {
+        return results.getReadOnlyProperty();
     }
 
-    ReadOnlyObjectProperty<State> stateProperty() {
-        return state.getReadOnlyProperty();
-    }
-
-    /** The number of keys and directories scanned. */
-    ReadOnlyObjectProperty<Long> scannedProperty() {
-        return scanned.getReadOnlyProperty();
-    }
-
-    /** The hits so far; at most {@link Search#MAX_HITS}. */
-    ObservableList<Hit> hits() {
-        return hits;
-    }
-
-    /**
-     * Applies watch updates. The first index seen is recorded as the one at which the page was opened. After a search
-     * by TTL, hits get their new expiration, and are dropped if they no longer have one.
-     *
-     * @return whether the hits changed
-     */
-    boolean accept(List<WatchUpdate> updates) {
-        Map<Key, Event> changes = new HashMap<>();
-        for (WatchUpdate update : updates) {
-            if (openedIndex == 0 && update instanceof WatchUpdate.Live live) {
-                openedIndex = live.etcdIndex();
-            }
-            if (isTimed && update instanceof WatchUpdate.Changed(Event event)) {
-                changes.put(event.node().key(), event);
-            }
-        }
-        if (changes.isEmpty()) {
-            return false;
-        }
-        List<Hit> now =
-                hits.stream().flatMap(hit -> after(changes, hit).stream()).toList();
-        boolean isChanged = !now.equals(hits);
-        if (isChanged) {
-            hits.setAll(now);
-        }
-        return isChanged;
-    }
-
-    /**
-     * Reads and shows the TTLs that were missing from watch events. Call this about once a second.
-     *
-     * @param update runs an update of the hits
-     */
-    void tick(Instant now, Consumer<Runnable> update) {
-        leases.tick(now);
-        List<Hit> timed = hits.stream()
-                .map(hit -> isTimed && hit.hasUnknownTtl() ? hit.expiring(leases.of(hit.lease())) : hit)
-                .toList();
-        if (!timed.equals(hits)) {
-            update.accept(() -> hits.setAll(timed));
-        }
-        loadTtls();
-    }
-
-    private void loadTtls() {
-        if (isTimed) {
-            leases.load(hits.stream().filter(Hit::hasUnknownTtl).map(Hit::lease).toList());
-        }
-    }
-
-    /** Applies the changes to a hit. Removing a directory also removes its contents, without separate events. */
-    private static Optional<Hit> after(Map<Key, Event> changes, Hit hit) {
-        boolean isGone =
-                hit.key().ancestors().stream().map(changes::get).anyMatch(above -> above != null && above.isDelete());
-        Optional<Hit> there = isGone ? Optional.empty() : Optional.of(hit);
-        return changes.containsKey(hit.key()) ? there.flatMap(old -> old.after(changes.get(hit.key()))) : there;
+    State state() {
+        return results.get().state();
     }
 
     /** Starts a search, cancelling the previous one. */
-    void search(SearchInput form) {
-        stop();
-        hits.clear();
-        scanned.set(0L);
-        Query query;
-        try {
-            query = form.query(separator, openedIndex);
-        } catch (PatternSyntaxException invalid) {
-            state.set(new State.InvalidPattern(invalid.getDescription()));
+    void search(SearchInput input, Trigger trigger) {
+        reset();
+        if (input.isEmpty()) {
+            show(new State.None());
             return;
         }
+        Query query;
+        try {
+            query = input.query(separator, openedIndex);
+        } catch (PatternSyntaxException invalid) {
+            show(new State.InvalidPattern(invalid.getDescription()));
+            return;
+        }
+        if (query.wantsValues() && trigger == Trigger.TYPING) {
+            show(new State.Waiting());
+            return;
+        }
+        repeat = () -> search(input, trigger);
         isTimed = query.wantsTime();
-        int mine = generation;
-        FxBatch<Update> news = FxBatch.throttled(background.mailbox(), batch -> {
-            if (mine == generation) {
-                take(batch);
-            }
-        });
-        state.set(new State.Running());
-        inFlight = background.request(
-                () -> new Search(query, news::add).run(keys, form.directory()),
-                end -> state.set(new State.Ended(end)),
-                failure -> state.set(new State.Failed(failure)));
+        isLiteralName = !query.wantsValues() && input.kind() == TimedPattern.Kind.WORDS;
+        start(input, query, input.prefix(separator).filter(_ -> trigger != Trigger.ALL_NAMES), trigger);
+    }
+
+    private void start(SearchInput input, Query query, Optional<Bytes> prefix, Trigger trigger) {
+        Search next = new Search(query, input.directory(), prefix, () -> progress.add(true));
+        KeyAccess keys = source.get().keys();
+        KeyTree known = tree.get();
+        NameCache cache = cache(input.directory());
+        long maxKeys = trigger == Trigger.MORE ? Long.MAX_VALUE : Search.FIRST_KEYS;
+        Duration debounce = prefix.isPresent() ? PATH_DEBOUNCE : SCAN_DEBOUNCE;
+        search = Optional.of(next);
+        show(new State.Running());
+        reads.request(
+                trigger == Trigger.TYPING ? debounce : Duration.ZERO,
+                () -> prefix.isPresent() ? next.complete(keys, known, maxKeys) : next.run(keys, cache),
+                end -> {
+                    if (prefix.isPresent()
+                            && !input.isAbsolute(separator)
+                            && next.hits().isEmpty()) {
+                        start(input, query, Optional.empty(), trigger);
+                    } else {
+                        show(new State.Ended(end));
+                    }
+                },
+                failure -> show(new State.Failed(failure)));
+    }
+
+    private NameCache cache(Key directory) {
+        NameCache cache = names.filter(old -> old.directory().equals(directory))
+                .orElseGet(() -> new NameCache(source.get().keys(), directory, separator, NameCache.MAX_BYTES));
+        names = Optional.of(cache).filter(_ -> isWatching || source.get().isPast());
+        release.run(CACHE_RETENTION, () -> true, _ -> names = Optional.empty());
+        return cache;
+    }
+
+    void showBookmarks(List<Hit> bookmarks) {
+        reset();
+        results.set(new Results(new State.Bookmarks(), bookmarks, 0, false, false));
+    }
+
+    void repeat() {
+        repeat.run();
+    }
+
+    void forgetNames() {
+        names = Optional.empty();
     }
 
     /** Cancels the running search and retains its hits. */
     void stop() {
-        generation++;
-        inFlight.unsubscribe();
-        inFlight = Subscription.EMPTY;
-        if (state.get() instanceof State.Running) {
-            state.set(new State.Stopped());
+        reads.cancel();
+        if (state() instanceof State.Running) {
+            show(new State.Stopped());
         }
+    }
+
+    /** Applies watch updates. The first index seen is recorded as the one at which the page was opened. */
+    void accept(List<WatchUpdate> updates) {
+        for (WatchUpdate update : updates) {
+            switch (update) {
+                case WatchUpdate.Live live -> {
+                    isWatching = true;
+                    openedIndex = openedIndex == 0 ? live.etcdIndex() : openedIndex;
+                }
+                case WatchUpdate.Stale _, WatchUpdate.CatchingUp _ -> {
+                    isWatching = false;
+                    missedChanges();
+                }
+                case WatchUpdate.Reload _ -> missedChanges();
+                case WatchUpdate.Changed(Event event) -> changed(event);
+            }
+        }
+        update();
+    }
+
+    private void missedChanges() {
+        if (!source.get().isPast()) {
+            names = Optional.empty();
+            isOutdated = search.isPresent();
+        }
+    }
+
+    private void changed(Event event) {
+        if (source.get().isPast()) {
+            return;
+        }
+        names = names.filter(cache -> cache.accept(event));
+        if (pending.size() == MAX_PENDING_EVENTS) {
+            isOutdated = true;
+        } else if (search.isPresent()) {
+            pending.add(event);
+        }
+    }
+
+    /** Reads and shows the TTLs that events did not have; to be called about once a second. */
+    void tick(Instant now) {
+        if (isTimed) {
+            leases.tick(now);
+            update();
+            loadTtls();
+        }
+    }
+
+    private void loadTtls() {
+        if (isTimed) {
+            leases.load(results.get().hits().stream()
+                    .filter(Hit::hasUnknownTtl)
+                    .map(Hit::lease)
+                    .toList());
+        }
+    }
+
+    private void update() {
+        if (search.isPresent()) {
+            show(state());
+        }
+    }
+
+    private void show(State state) {
+        if (!(state instanceof State.Running)) {
+            boolean addsHits = isLiteralName && state instanceof State.Ended(End.Done _);
+            pending.forEach(event -> isOutdated |= !search.orElseThrow().apply(event, addsHits));
+            pending.clear();
+        }
+        List<Hit> hits = search.map(Search::hits).orElse(List.of()).stream()
+                .map(hit -> isTimed && hit.hasUnknownTtl() ? hit.expiring(leases.of(hit.lease())) : hit)
+                .toList();
+        results.set(new Results(
+                state,
+                hits,
+                search.map(Search::scannedKeys).orElse(0L),
+                search.filter(Search::isByPrefix).isPresent(),
+                isOutdated));
+    }
+
+    private void reset() {
+        reads.cancel();
+        pending.clear();
+        search = Optional.empty();
+        repeat = () -> {};
+        isOutdated = false;
+        isTimed = false;
     }
 
     @Override
     public void close() {
-        stop();
-    }
-
-    private void take(List<Update> batch) {
-        List<Hit> found = new ArrayList<>();
-        for (Update news : batch) {
-            switch (news) {
-                case Update.Found(Hit hit) -> found.add(hit);
-                case Update.Scanned(long count) -> scanned.set(count);
-            }
-        }
-        hits.addAll(found);
+        reset();
+        release.cancel();
     }
 }

@@ -6,25 +6,19 @@ import io.e3fx.app.keys.history.HistoryCommands;
 import io.e3fx.app.keys.operations.NewNodeDialog;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.operations.SampleKeys;
-import io.e3fx.app.keys.search.GoToDialog;
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
-import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
-import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The commands on one cluster's keys, with confirmations where needed. Confined to the FX thread. */
 final class KeyCommands implements EditorActions, DirectoryView.Actions {
@@ -32,7 +26,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final Page page;
     private final ShownCluster cluster;
     private final KeyAccess access;
-    private final MarkedKeys bookmarks;
+    private final SearchTool search;
     private final OperationCommands operations;
     private final HistoryCommands history;
     private final WritePermissions permissions;
@@ -41,16 +35,15 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
      * Creates the commands for a page.
      *
      * @param access records changes in the journal
-     * @param bookmarks offered in the Go To dialog
      */
     KeyCommands(
             Page page,
             OperationCommands operations,
             JournaledKeys access,
-            MarkedKeys bookmarks,
+            SearchTool search,
             WritePermissions permissions) {
         this.permissions = permissions;
-        this.bookmarks = bookmarks;
+        this.search = search;
         this.page = page;
         this.cluster = page.cluster();
         this.access = access;
@@ -65,7 +58,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
                 .on(AppCommand.DELETE, operations::deleteSelected)
                 .on(AppCommand.REFRESH, this::refresh)
-                .on(AppCommand.GO_TO, () -> new GoToDialog(page, bookmarks, access, this::find).show())
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
         if (hasDirectories()) {
             table.on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.selectedDirectory()));
@@ -117,11 +109,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         history.showDeleted(path);
     }
 
-    /** Reloads the tree, the editor and the permissions. */
+    /** Reloads the tree, the editor, the permissions and the search results. */
     private void refresh() {
         cluster.keys().reloadAll();
         cluster.editor().reload();
         permissions.refresh();
+        search.refresh();
         if (cluster.statusProperty().get().needsLogin()) {
             cluster.session().reconnect();
         }
@@ -139,44 +132,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
             page.host().toast(page.text("samples.done", count));
             cluster.keys().reloadAll();
         });
-    }
-
-    /** Opens the typed key. If it does not exist, opens a key whose name differs only by quotes or a leading slash. */
-    void find(String typed) {
-        ConnectionSettings connection = cluster.session().access();
-        Key parsed = connection.path(typed);
-        if (parsed.isRoot()) {
-            open(parsed);
-            return;
-        }
-        Key literal = Key.of(Bytes.of(typed), connection.separator());
-        Key other = connection.path(typed.startsWith("/") ? typed.substring(1) : "/" + typed);
-        List<Key> candidates = (typed.equals(typed.strip())
-                        ? Stream.of(parsed, literal, other)
-                        : Stream.of(literal, parsed, other))
-                .distinct()
-                .toList();
-        var _ = page.context()
-                .background()
-                .runInterruptibly(() -> existing(candidates).orElse(parsed), this::open);
-    }
-
-    private Optional<Key> existing(List<Key> candidates) throws InterruptedException {
-        if (candidates.size() == 1) {
-            return Optional.empty();
-        }
-        for (Key key : candidates) {
-            try {
-                if (access.findInTree(key)
-                        .filter(node -> node.key().equals(key))
-                        .isPresent()) {
-                    return Optional.of(key);
-                }
-            } catch (EtcdException _) {
-                // Try the next spelling of the key, which the user may have permission to read.
-            }
-        }
-        return Optional.empty();
     }
 
     private void create(NewNodeDialog.Kind kind, Key directory) {

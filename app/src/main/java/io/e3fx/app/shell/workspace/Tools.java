@@ -11,7 +11,6 @@ import io.e3fx.app.cluster.usage.StorageTool;
 import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.importexport.ImportExportTool;
-import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.DraftsTool;
 import io.e3fx.app.keys.undo.ChangesTool;
@@ -31,10 +30,7 @@ public final class Tools {
             RequestsTool.feature(ClusterViewModel::access),
             EventsTool.feature(ClusterViewModel::changes, ClusterViewModel::watched),
             ChangesTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks),
-            new Feature<>(
-                    SearchTool.COMMANDS,
-                    (page, of) -> Optional.of(new SearchTool(
-                            page, new OperationCommands(page, of.changes(), of.tasks()), of.bookmarks()))),
+            new Feature<>(SearchTool.COMMANDS, (_, _) -> Optional.empty()),
             DraftsTool.feature(ClusterViewModel::tabs),
             MemberPaletteTool.feature(ClusterViewModel::members),
             OverviewTool.feature(ClusterViewModel::members, ClusterViewModel::health),

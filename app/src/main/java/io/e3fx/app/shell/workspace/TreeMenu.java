@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.ListView;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -26,6 +27,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 
 /**
  * The tree's context menu and keyboard shortcuts. The menu is not attached to a control, so it only displays the
@@ -42,6 +44,7 @@ final class TreeMenu {
     private final MenuItems factory;
     private final TreeClipboard clipboard;
     private final Texts texts;
+    private final ContextMenu popup;
     private final MenuItem open;
     private final MenuItem paste;
     private final MenuItem openAll;
@@ -69,10 +72,25 @@ final class TreeMenu {
         closeAll = item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll));
         edit = item(AppCommand.EDIT);
         copyValue = item(AppCommand.COPY_VALUE);
-        ContextMenu menu = session.isSnapshot() ? snapshotMenu() : menu(session.has(Trait.DIRECTORIES));
-        menu.setOnShowing(_ -> update());
-        tree.setMenu(menu);
+        popup = session.isSnapshot() ? snapshotMenu() : menu(session.has(Trait.DIRECTORIES));
+        popup.setOnShowing(_ -> update());
+        tree.setMenu(popup);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+    }
+
+    /** Offers the same menu for the selected search results. */
+    void attachTo(ListView<?> results) {
+        results.setOnContextMenuRequested(request -> {
+            if (!results.getSelectionModel().isEmpty()) {
+                popup.show(results, request.getScreenX(), request.getScreenY());
+            }
+        });
+        results.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> popup.hide());
+        results.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (!results.getSelectionModel().isEmpty()) {
+                pressed(press);
+            }
+        });
     }
 
     private ContextMenu menu(boolean hasDirectories) {

@@ -1,9 +1,9 @@
 package io.e3fx.app.shell.workspace;
 
-import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.browser.KeyTreeView;
 import io.e3fx.app.keys.browser.TreeDrops;
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
@@ -21,25 +21,21 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The key tree with its filter, buttons and context menu, and a placeholder while there are no keys. */
+/** The key tree with Find, its buttons and context menu, and a placeholder while there are no keys. */
 final class TreePane extends BorderPane implements AutoCloseable {
 
     private final KeyTreeViewModel model;
@@ -47,7 +43,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final Texts texts;
     private final CommandTable commands;
     private final KeyTreeView tree;
-    private final CustomTextField filter = new CustomTextField();
+    private final SearchTool search;
     private final EmptyState empty = new EmptyState();
     private final TreeMenu menu;
     private final Button newKey;
@@ -60,13 +56,14 @@ final class TreePane extends BorderPane implements AutoCloseable {
             ShownCluster cluster,
             ObservableValue<KeyCounts> counts,
             CommandTable commands,
-            Consumer<String> find,
+            SearchTool search,
             TreeDrops drops,
             PageContext context) {
         this.model = cluster.keys();
         this.api = cluster.session().access().api();
         this.texts = context.texts();
         this.commands = commands;
+        this.search = search;
         getStyleClass().add("tree-pane");
         setMinWidth(200);
         tree = new KeyTreeView(model, texts, context.clock());
@@ -74,26 +71,29 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
         menu = new TreeMenu(tree, model, cluster.session(), commands, drops, texts);
-        buildFilter(find);
+        menu.attachTo(search.list());
         Runnable switchKeyspace = () -> commands.run(AppCommand.OTHER_API);
         newKey = button(Icon.ADD_KEY, "tree.newKey", AppCommand.NEW_KEY);
         Button newDirectory = button(Icon.ADD_DIRECTORY, "tree.newDirectory", AppCommand.NEW_DIRECTORY);
         Nodes.show(newDirectory, hasDirectories);
+        Button bookmarks = Nodes.iconButton(Icon.STAR, texts.get("search.bookmarks"), search::toggleBookmarks);
+        bookmarks.setId("bookmarks");
         HBox title = new HBox(
                 Nodes.label(texts.get("tree.title"), "section-title"),
                 Nodes.spacer(),
+                bookmarks,
                 newKey,
                 newDirectory,
                 button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
         title.setAlignment(Pos.CENTER_LEFT);
         title.getStyleClass().add("tree-title");
-        VBox head = new VBox(title, filter);
+        VBox head = new VBox(title, search.field());
         head.getStyleClass().add("tree-head");
         setTop(head);
         Nodes.show(empty, false);
         StackPane keys = new StackPane();
         Nodes.fill(keys, tree, empty);
-        setCenter(keys);
+        search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : keys));
         selectionCount.setMaxWidth(Double.MAX_VALUE);
         setBottom(selectionCount);
         subscriptions.add(model.selectionProperty().subscribe(this::showSelectionCount));
@@ -132,11 +132,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     void showDenied(Set<AppCommand> denied) {
         newKey.setDisable(denied.contains(AppCommand.NEW_KEY));
         menu.setDenied(denied);
-    }
-
-    void focusFilter() {
-        filter.requestFocus();
-        filter.selectAll();
+        search.setDenied(denied);
     }
 
     /** Marks the keys that have unsaved edits. */
@@ -150,9 +146,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.setWatched(watched);
     }
 
-    /** Focuses the tree, or the New Key button if the tree is empty. */
+    /** Focuses the results, the tree, or the New Key button if the tree is empty. */
     void focusTree() {
-        (empty.isVisible() ? firstKey : tree.control()).requestFocus();
+        Node keys = empty.isVisible() ? firstKey : tree.control();
+        (search.results().isVisible() ? search.list() : keys).requestFocus();
     }
 
     @Override
@@ -161,35 +158,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
         tree.close();
     }
 
-    private void buildFilter(Consumer<String> find) {
-        filter.setId("filter");
-        filter.setPromptText(texts.get("tree.filter.prompt"));
-        filter.setAccessibleText(texts.get("tree.filter.accessible"));
-        filter.setTooltip(new Tooltip(texts.get("tree.filter.tooltip")));
-        filter.setLeft(new IconView(Icon.SEARCH));
-        Button clear =
-                Nodes.iconButton(Icon.CLOSE, texts.get("tree.filter.clear"), filter::clear, Styles.SMALL, "clear");
-        clear.setFocusTraversable(false);
-        filter.setRight(clear);
-        Nodes.shownWhen(clear, filter.textProperty().isNotEmpty());
-        HBox.setHgrow(filter, Priority.ALWAYS);
-
-        filter.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.ENTER && filter.getText().startsWith("/")) {
-                String typed = filter.getText();
-                filter.clear();
-                find.accept(typed);
-                focusTree();
-            } else if (press.getCode() == KeyCode.ESCAPE) {
-                filter.clear();
-                focusTree();
-            } else if (press.getCode() == KeyCode.DOWN) {
-                focusTree();
-            }
-        });
-    }
-
-    /** Redirects typing in the tree to the filter, where a leading slash starts a path. */
+    /** Redirects typing in the tree to Find. */
     private void typed(KeyEvent typed) {
         String text = typed.getCharacter();
         boolean isText = !text.isBlank()
@@ -197,9 +166,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 && !typed.isShortcutDown()
                 && !typed.isAltDown();
         if (isText) {
-            focusFilter();
-            filter.setText(text);
-            filter.end();
+            search.find(text);
             typed.consume();
         }
     }

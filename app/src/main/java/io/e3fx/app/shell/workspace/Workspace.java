@@ -12,6 +12,7 @@ import io.e3fx.app.keys.editor.TtlPane;
 import io.e3fx.app.keys.editor.TtlViewModel;
 import io.e3fx.app.keys.importexport.ImportExportTool;
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.TabCommands;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
@@ -83,7 +84,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final ToolPanes panes;
     private final List<Tool> tools;
     private final OperationCommands operations;
-    private final KeyCommands keyCommands;
+    private final SearchTool search;
     private final TabCommands tabs;
     private final ObservableValue<KeyCounts> counts;
     private final CommandTable commands = new CommandTable();
@@ -106,7 +107,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Page page = new Page(cluster, safeguard, context, host, subscriptions);
         permissions = new WritePermissions(cluster, context.background());
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        keyCommands = new KeyCommands(page, operations, cluster.access(), cluster.bookmarks(), permissions);
+        search = new SearchTool(page, commands, operations, cluster.bookmarks());
+        KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
         // A member can serve its local data without a quorum, but logging in and looking up roles require a quorum.
         memberData = new MemberDataViewModel(
                 cluster,
@@ -126,7 +128,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 () -> commands.run(AppCommand.REFRESH),
                 context);
         recovery = new ConnectionRecovery(page, host::showOtherCluster);
-        treePane = new TreePane(cluster, counts, commands, keyCommands::find, operations, context);
+        treePane = new TreePane(cluster, counts, commands, search, operations, context);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(cluster, tabs.view(), keyCommands, settingsStore.columnsProperty(), context);
         detailsView = new DetailsView(
@@ -228,10 +230,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return commands;
     }
 
-    /** Shows the key or directory at a typed path. */
-    public void openKey(String path) {
-        keyCommands.find(path);
-        commands.run(AppCommand.FOCUS_TREE);
+    /** Searches the keys for a name or path. */
+    public void find(String text) {
+        commands.run(SearchTool.OPEN);
+        search.find(text);
     }
 
     /** Closes the tab of the key that is shown; false if none is open. */

@@ -5,8 +5,8 @@ import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyAccess;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Searches all keys, for tests in other packages. */
 public record SearchDriver(List<Key> keys, boolean hasUnreadable) {
@@ -24,13 +24,9 @@ public record SearchDriver(List<Key> keys, boolean hasUnreadable) {
         var choices = new SearchInput.Choices(lifetime, SearchInput.Size.ANY, SearchInput.Change.ANY);
         var input = new SearchInput(
                 Key.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, Query.Place.VALUES, choices);
-        List<Key> keys = new ArrayList<>();
-        Search search = new Search(input.query(Key.SLASH, 0), news -> {
-            if (news instanceof Search.Update.Found(Hit hit)) {
-                keys.add(hit.key());
-            }
-        });
-        var end = ReportedFailure.require(Search.End.Done.class, search.run(store, Key.ROOT));
-        return new SearchDriver(keys, end.deniedCount() > 0);
+        Search search = new Search(input.query(Key.SLASH, 0), Key.ROOT, Optional.empty(), () -> {});
+        var end = ReportedFailure.require(
+                Search.End.Done.class, search.run(store, new NameCache(store, Key.ROOT, Key.SLASH, 0)));
+        return new SearchDriver(search.hits().stream().map(Hit::key).toList(), end.deniedCount() > 0);
     }
 }

@@ -6,6 +6,9 @@ import io.e3fx.app.keys.search.Query.Place;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.SearchInput.Choices;
 import io.e3fx.app.keys.search.SearchViewModel.State;
+import io.e3fx.app.keys.search.SearchViewModel.Trigger;
+import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KitKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -14,15 +17,19 @@ import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,11 +45,12 @@ class SearchViewModelTest {
             kit.clock().executor("test"),
             new FxMailbox(kit.clock(), kit.clock().include(pulses::add, this::runPulses)::execute));
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private SearchViewModel model = new SearchViewModel(keys, Key.ROOT, '/', background);
+    private KeySource source = new KeySource.Live(keys);
+    private final SearchViewModel model = new SearchViewModel(() -> source, KeyTree::empty, '/', background);
 
     private void use(ApiVersion api) {
         keys.use(api);
-        model = new SearchViewModel(keys, Key.ROOT, '/', background);
+        source = new KeySource.Live(keys);
     }
 
     private void runPulses() {
@@ -61,11 +69,13 @@ class SearchViewModelTest {
     }
 
     private boolean hasEnded() {
-        return model.stateProperty().get() instanceof State.Ended;
+        return model.state() instanceof State.Ended;
     }
 
     private List<String> found() {
-        return model.hits().stream().map(hit -> hit.key().toString()).toList();
+        return model.resultsProperty().get().hits().stream()
+                .map(hit -> hit.key().toString())
+                .toList();
     }
 
     @ParameterizedTest
@@ -75,26 +85,141 @@ class SearchViewModelTest {
         keys.put("/a/b/c/deep", "needle");
         keys.put("/a/needle/other", "x");
         keys.put("/z", "nothing");
-        model.search(form("/", "needle"));
+        search(form("/", "needle"));
         deliverHits();
         assertThat(found()).containsExactlyInAnyOrder("/a/b/c/deep", "/a/needle");
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Ended(new End.Done(0)));
-        assertThat(model.scannedProperty().get()).isEqualTo(7);
+        assertThat(model.state()).isEqualTo(new State.Ended(new End.Done(0)));
+        assertThat(model.resultsProperty().get().scannedKeys()).isEqualTo(3);
 
-        model.search(form("/a/b", "needle"));
-        assertThat(model.hits()).isEmpty();
+        search(form("/a/b", "needle"));
+        assertThat(model.resultsProperty().get().hits()).isEmpty();
         deliverHits();
         assertThat(hasEnded()).isTrue();
         assertThat(found()).containsExactly("/a/b/c/deep");
     }
 
+    private void search(SearchInput input) {
+        model.search(input, Trigger.REQUEST);
+    }
+
+    private static SearchInput names(String words) {
+        return new SearchInput(Key.ROOT, words, Case.IGNORED, Kind.WORDS, Place.NAMES, Choices.ANY);
+    }
+
+    private List<String> type(String words) {
+        model.search(names(words), Trigger.TYPING);
+        kit.clock().advance(Duration.ofSeconds(1));
+        return found();
+    }
+
+    private void watch(Event event) {
+        model.accept(List.of(new WatchUpdate.Changed(event)));
+    }
+
+    private AtomicInteger countReads() {
+        AtomicInteger reads = new AtomicInteger();
+        keys.traffic().beforeEach(SentRequest::isRead, _ -> reads.incrementAndGet());
+        return reads;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void completesTypedPath(ApiVersion api) {
+        use(api);
+        keys.putAll(Map.of("/app/data/one", "", "/app/date", "", "/apple", "", "/b/app", ""));
+        assertThat(type("/ap")).startsWith("/app").endsWith("/apple");
+        assertThat(type("/app/data/")).containsExactly("/app/data/one");
+        assertThat(type("app/DAT")).containsExactly("/app/data", "/app/date");
+        assertThat(type("/gone/x")).isEmpty();
+    }
+
+    @Test
+    void pathCostsOneRequestAfterTypingPauses() {
+        keys.putMany(2 * Search.FIRST_KEYS, number -> "/many/" + number, "");
+        AtomicInteger reads = countReads();
+        model.search(names("/m"), Trigger.TYPING);
+        kit.clock().advance(Duration.ofMillis(50));
+        assertThat(type("/many/")).hasSize(Search.FIRST_KEYS);
+        assertThat(reads).hasValue(1);
+        assertThat(model.state()).isEqualTo(new State.Ended(new End.FirstPage()));
+        model.search(names("/many/"), Trigger.MORE);
+        deliverHits();
+        assertThat(found()).hasSize(2 * Search.FIRST_KEYS);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reusesNamesUntilTheWatchHasAGap(ApiVersion api) {
+        use(api);
+        keys.putAll(Map.of("/d/one", "", "/d/two", ""));
+        assertThat(type("ONE")).containsExactly("/d/one");
+        AtomicInteger reads = countReads();
+        assertThat(type("two")).containsExactly("/d/two");
+        assertThat(reads).hasValue(0);
+        watch(keys.put("/d/two2", ""));
+        watch(keys.delete("/d/two"));
+        assertThat(found()).containsExactly("/d/two2");
+        assertThat(type("tw")).containsExactly("/d/two2");
+        keys.put("/d/twin", "");
+        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(model.resultsProperty().get().isOutdated()).isTrue();
+        assertThat(type("tw")).containsExactly("/d/twin", "/d/two2");
+    }
+
+    @Test
+    void resumesCancelledScanAndAppliesChangesMadeMeanwhile() {
+        keys.putMany(600, number -> "/k" + (1_000 + number), "");
+        AtomicInteger pages = new AtomicInteger();
+        Hold second = keys.traffic().holdNextResponse(request -> request.isRead() && pages.incrementAndGet() == 2);
+        assertThat(type("k1")).hasSize(500);
+        watch(keys.delete("/k1099"));
+        model.stop();
+        assertThat(found()).hasSize(499);
+        kit.clock().settle();
+        second.release();
+        AtomicInteger reads = countReads();
+        assertThat(type("k")).hasSize(599);
+        assertThat(reads).hasValue(1);
+    }
+
+    @Test
+    void rereadsOnlyTheNamesThatExceedTheCache() throws Exception {
+        keys.putMany(600, number -> "/k" + (1_000 + number), "");
+        NameCache cache = new NameCache(keys, Key.ROOT, '/', 10_000);
+        var _ = cache.scan(_ -> {});
+        AtomicInteger reads = countReads();
+        List<Key> names = new ArrayList<>();
+        var _ = cache.scan(entry -> names.add(entry.key()));
+        assertThat(names).hasSize(600).doesNotHaveDuplicates();
+        assertThat(reads).hasValue(1);
+    }
+
+    @Test
+    void distinguishesKeyFromDirectoryOfTheSameName() {
+        keys.putAll(Map.of("/a", "", "/a/b", ""));
+        type("a");
+        assertThat(model.resultsProperty().get().hits())
+                .extracting(Hit::key)
+                .containsExactly(Key.of("/a"), Key.of("/a").own());
+    }
+
+    @Test
+    void ignoresChangesInThePast() {
+        keys.put("/old", "");
+        source = new KeySource.Past(keys.etcdIndex(), keys);
+        type("old");
+        watch(keys.delete("/old"));
+        assertThat(found()).containsExactly("/old");
+        assertThat(type("ol")).containsExactly("/old");
+    }
+
     @Test
     void limitsHits() {
-        keys.putMany(Search.MAX_HITS + 1, number -> "/many/" + number, "");
-        model.search(form("/many", ""));
+        keys.putMany(Search.MAX_HITS + 1, number -> "/many/k" + number, "");
+        search(form("/many", "k"));
         deliverHits();
-        assertThat(model.hits()).hasSize(Search.MAX_HITS);
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Ended(new End.Full()));
+        assertThat(model.resultsProperty().get().hits()).hasSize(Search.MAX_HITS);
+        assertThat(model.state()).isEqualTo(new State.Ended(new End.Full()));
     }
 
     @Test
@@ -104,7 +229,7 @@ class SearchViewModelTest {
         keys.put("/new", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
-        model.search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
+        search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         deliverHits();
         assertThat(hasEnded()).isTrue();
         assertThat(found()).containsExactly("/new");
@@ -122,9 +247,9 @@ class SearchViewModelTest {
                 "/v2/auth/roles/guest",
                 "{\"role\":\"guest\",\"permissions\":{\"kv\":{\"read\":[\"/\",\"/open*\"],\"write\":[]}}}");
         cluster.http("PUT", "/v2/auth/enable", "");
-        model.search(form("/", "needle"));
+        search(form("/", "needle"));
         deliverHits();
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Ended(new End.Done(1)));
+        assertThat(model.state()).isEqualTo(new State.Ended(new End.Done(1)));
         assertThat(found()).containsExactly("/open/needle");
     }
 
@@ -134,22 +259,22 @@ class SearchViewModelTest {
         keys.putAll(Map.of("/needle", "", "/slow/needle", "", "/slow/below/needle", ""));
         Hold response =
                 keys.traffic().holdNextResponse(request -> request.target().contains("/slow"));
-        model.search(form("/", "needle"));
+        search(form("/", "needle"));
         deliverHits();
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Running());
+        assertThat(model.state()).isEqualTo(new State.Running());
 
         model.stop();
         kit.clock().settle();
         response.release();
         deliverHits();
         assertThat(keys.takeReads()).containsExactly("/", "/slow");
-        assertThat(model.stateProperty().get()).isEqualTo(new State.Stopped());
+        assertThat(model.state()).isEqualTo(new State.Stopped());
         assertThat(found()).containsExactly("/needle");
     }
 
     @Test
     void reportsInvalidExpression() {
-        model.search(new SearchInput(Key.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
-        assertThat(model.stateProperty().get()).isInstanceOf(State.InvalidPattern.class);
+        search(new SearchInput(Key.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
+        assertThat(model.state()).isInstanceOf(State.InvalidPattern.class);
     }
 }

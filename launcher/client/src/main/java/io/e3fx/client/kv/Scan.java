@@ -12,8 +12,9 @@ import java.util.OptionalLong;
  *
  * @param paths read in this order; they must not overlap
  * @param wantsValues if false, entries may lack their values, TTLs and leases
+ * @param after a scan by prefix skips the keys up to and including this one; empty to skip none
  */
-public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
+public record Scan(List<Key> paths, Mode mode, boolean wantsValues, Bytes after) {
     /** Which keys a path stands for, and how they are read. */
     public enum Mode {
         /**
@@ -29,7 +30,9 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
          * The keys that begin with the bytes of the path, in strict key order. Spends more requests to keep each one cheap
          * for the member. Requires a store with revisions.
          */
-        PREFIX_IN_SMALL_PAGES
+        PREFIX_IN_SMALL_PAGES,
+        /** As {@link #PREFIX_IN_SMALL_PAGES}, with the larger pages that keys without values allow. */
+        NAMES
     }
 
     /** Receives the entries on the reading thread. An exception ends the scan and propagates. */
@@ -93,18 +96,22 @@ public record Scan(List<Key> paths, Mode mode, boolean wantsValues) {
     }
 
     public static Scan subtree(Key path) {
-        return new Scan(List.of(path), Mode.SUBTREE, true);
+        return new Scan(List.of(path), Mode.SUBTREE, true, Bytes.EMPTY);
     }
 
     public static Scan atOneRevision(List<Key> paths) {
-        return new Scan(paths, Mode.ONE_REVISION, true);
+        return new Scan(paths, Mode.ONE_REVISION, true, Bytes.EMPTY);
     }
 
     public static Scan below(Key path, boolean wantsValues) {
-        return new Scan(List.of(path), Mode.BELOW, wantsValues);
+        return new Scan(List.of(path), Mode.BELOW, wantsValues, Bytes.EMPTY);
+    }
+
+    public static Scan names(Bytes prefix, Bytes after) {
+        return new Scan(List.of(Key.of(prefix, Key.SLASH)), Mode.NAMES, false, after);
     }
 
     public static Scan inSmallPages(Bytes prefix) {
-        return new Scan(List.of(Key.of(prefix, Key.SLASH)), Mode.PREFIX_IN_SMALL_PAGES, true);
+        return new Scan(List.of(Key.of(prefix, Key.SLASH)), Mode.PREFIX_IN_SMALL_PAGES, true, Bytes.EMPTY);
     }
 }

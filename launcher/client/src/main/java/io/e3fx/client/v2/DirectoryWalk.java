@@ -33,7 +33,7 @@ public final class DirectoryWalk {
     }
 
     public Scan.Coverage read(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
-        if (scan.mode() == Scan.Mode.PREFIX_IN_SMALL_PAGES) {
+        if (scan.mode() == Scan.Mode.PREFIX_IN_SMALL_PAGES || scan.mode() == Scan.Mode.NAMES) {
             throw new IllegalArgumentException("the v2 API cannot read by prefix");
         }
         for (Key top : scan.paths()) {

@@ -23,10 +23,16 @@ final class PageCursor {
         LARGE(100, 5_000, 8),
         /** More requests, each of them cheap for the member. */
         SMALL(16, 1_000, 4),
+<<<<<<< HEAD
         /**
          * For callers that abort if the first page reports too many keys. Such a scan is short, so its range is never
          * narrowed.
          */
+=======
+        /** The windows of {@link #SMALL}, for keys without values. */
+        NAMES(500, 10_000, 8),
+        /** For a caller that gives up if the first page counts too many keys, so that no window is needed. */
+>>>>>>> 0f43d5aa (Replace the Find pane and the Go to dialog with one Find field)
         BOUNDED(16, 5_000, 5_000);
 
         private final int firstKeys;
@@ -88,7 +94,7 @@ final class PageCursor {
     /** Advances the cursor past the page that was returned for {@link #request}. */
     void advance(RangeResponse page) {
         ByteRange requested = requested();
-        boolean isSmall = paging == Paging.SMALL;
+        boolean isSmall = paging == Paging.SMALL || paging == Paging.NAMES;
         knownKeys += next.isEmpty() ? page.getCount() : 0;
         long count = page.getKvsCount();
         if (count > 0 && (isSmall || page.getMore())) {
@@ -127,7 +133,7 @@ final class PageCursor {
         return switch (paging) {
             case LARGE ->
                 limit <= lastPageKeys * 2 && range.and(ByteRange.below(window)).equals(Optional.of(range));
-            case SMALL -> true;
+            case SMALL, NAMES -> true;
             case BOUNDED -> false;
         };
     }

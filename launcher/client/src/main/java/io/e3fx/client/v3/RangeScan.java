@@ -1,6 +1,7 @@
 package io.e3fx.client.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
@@ -52,7 +53,8 @@ final class RangeScan {
             switch (scan.mode()) {
                 case SUBTREE, ONE_REVISION -> read.subtree();
                 case BELOW -> read.below();
-                case PREFIX_IN_SMALL_PAGES -> read.prefix();
+                case PREFIX_IN_SMALL_PAGES -> read.prefix(Paging.SMALL, scan.after());
+                case NAMES -> read.prefix(Paging.NAMES, scan.after());
             }
         }
         return new Scan.Coverage(OptionalLong.of(reader.revision()), unreadable, false);
@@ -145,10 +147,14 @@ final class RangeScan {
             settle(ByteString.EMPTY);
         }
 
-        void prefix() throws EtcdException, InterruptedException {
+        void prefix(Paging paging, Bytes after) throws EtcdException, InterruptedException {
+            ByteRange rest =
+                    after.isEmpty() ? ByteRange.ALL : ByteRange.ALL.startingAt(ByteRange.after(Pairs.bytes(after)));
             readPages(
-                    readable(ByteRange.below(Pairs.bytes(path.bytes()))),
-                    Paging.SMALL,
+                    readable(ByteRange.below(Pairs.bytes(path.bytes()))).stream()
+                            .flatMap(range -> range.and(rest).stream())
+                            .toList(),
+                    paging,
                     wantsValues,
                     (response, page) -> {
                         for (KeyValue pair : response.getKvsList()) {

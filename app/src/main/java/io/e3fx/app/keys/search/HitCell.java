@@ -1,0 +1,64 @@
+package io.e3fx.app.keys.search;
+
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.icons.Icon;
+import io.e3fx.icons.IconView;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.Tooltip;
+
+/** A search result: its name, its directory, and the matching part of its value. */
+final class HitCell extends ListCell<Hit> {
+    private final IconView glyph = new IconView(Icon.KEY);
+    private final Label name = Nodes.label("", "key-name");
+    private final Label badge = Nodes.label("", "badge");
+    private final Label directory = Nodes.label("", "key-preview");
+    private final Label excerpt = Nodes.label("", "search-excerpt");
+    private final Node content =
+            Nodes.column("search-hit", Nodes.row("find-row", glyph, name, Nodes.spacer(), badge), directory, excerpt);
+    private final Function<Hit, String> badgeText;
+    private final Function<Hit, Icon> icon;
+
+    HitCell(Function<Hit, Icon> icon, Function<Hit, String> badgeText) {
+        this.icon = icon;
+        this.badgeText = badgeText;
+        setPrefWidth(0);
+        badge.setMinWidth(USE_PREF_SIZE);
+        name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        directory.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
+        setOnMouseEntered(_ -> setTooltip(isEmpty() ? null : new Tooltip(getAccessibleText())));
+    }
+
+    @Override
+    protected void updateItem(Hit hit, boolean isEmpty) {
+        super.updateItem(hit, isEmpty);
+        refresh();
+    }
+
+    /** Updates the cell in place. Recreating it would lose a click in progress. */
+    void refresh() {
+        Hit hit = getItem();
+        setGraphic(hit == null ? null : content);
+        if (hit != null) {
+            glyph.show(icon.apply(hit));
+            name.setText(hit.key().label());
+            directory.setText(hit.key().parent().prefix().toString());
+            excerpt.setText(hit.excerpt());
+            badge.setText(badgeText.apply(hit));
+            Nodes.show(directory, !hit.key().parent().isRoot());
+            Nodes.show(excerpt, !hit.excerpt().isEmpty());
+            Nodes.show(badge, !badge.getText().isEmpty());
+            setAccessibleText(String.join(
+                            " ",
+                            hit.isDirectory()
+                                    ? hit.key().prefix().toString()
+                                    : hit.key().toString(),
+                            hit.excerpt(),
+                            badge.getText())
+                    .strip());
+        }
+    }
+}

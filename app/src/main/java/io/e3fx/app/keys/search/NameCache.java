@@ -1,0 +1,195 @@
+package io.e3fx.app.keys.search;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.kv.Scan;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The names below one directory that searches have read, and the changes since. The next search replays them and reads only
+ * the rest. Valid only while every change is passed to {@link #accept}. Thread-safe.
+ */
+final class NameCache {
+    /** Holds a million names of 50 bytes. Later names are read again by each search. */
+    static final int MAX_BYTES = 64 << 20;
+
+    static final int MAX_CHANGES = 50_000;
+    private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + 1;
+
+    private final KeyAccess keys;
+    private final Key directory;
+    private final char separator;
+    private final int maxBytes;
+    /** Packed, because an object per name would triple the size. */
+    private final List<byte[]> pages = new ArrayList<>();
+    /** The latest mod revision of each changed key; 0 if it was deleted. */
+    private final Map<Bytes, Long> changes = new HashMap<>();
+
+    private Bytes last = Bytes.EMPTY;
+    private long bytes;
+    private Optional<Scan.Coverage> coverage = Optional.empty();
+    /** Only the latest read adds pages, since a cancelled one may still be running. */
+    private int generation;
+
+    NameCache(KeyAccess keys, Key directory, char separator, int maxBytes) {
+        this.keys = keys;
+        this.directory = directory;
+        this.separator = separator;
+        this.maxBytes = maxBytes;
+    }
+
+    Key directory() {
+        return directory;
+    }
+
+    /** Records a change. Returns false if the cache must be discarded instead. */
+    synchronized boolean accept(Event event) {
+        if (keys.revisions().isEmpty() && (event.isDelete() || event.prevNode().isEmpty())) {
+            // One v2 event can create or remove any number of directories.
+            return false;
+        }
+        Bytes name = event.node().key().bytes();
+        if (event.node() instanceof KeyEntry entry && name.startsWith(directory.prefix())) {
+            changes.put(name, event.isDelete() ? 0 : entry.modRevision());
+        }
+        return changes.size() <= MAX_CHANGES;
+    }
+
+    /** Reports all names, in no particular order and without values. Blocks. */
+    Scan.Coverage scan(Scan.Sink sink) throws EtcdException, InterruptedException {
+        return start(sink).run();
+    }
+
+    private synchronized Read start(Scan.Sink sink) {
+        if (coverage.isEmpty() && keys.revisions().isEmpty()) {
+            // A v2 scan cannot be resumed.
+            pages.clear();
+            bytes = 0;
+        }
+        generation++;
+        return new Read(sink);
+    }
+
+    private synchronized void add(int reader, List<KeyNode> nodes) {
+        if (reader != generation || nodes.isEmpty()) {
+            return;
+        }
+        int size = nodes.stream()
+                .mapToInt(node -> HEADER_BYTES + node.key().bytes().size())
+                .sum();
+        if (bytes + size > maxBytes) {
+            generation++;
+            return;
+        }
+        ByteBuffer page = ByteBuffer.allocate(size);
+        for (KeyNode node : nodes) {
+            last = node.key().bytes();
+            page.putInt(last.size())
+                    .put(last.toArray())
+                    .putLong(node.modRevision())
+                    .put((byte) (node instanceof DirectoryNode ? 1 : 0));
+        }
+        pages.add(page.array());
+        bytes += size;
+    }
+
+    private synchronized void complete(int reader, Scan.Coverage seen) {
+        if (reader == generation) {
+            coverage = Optional.of(seen);
+        }
+    }
+
+    /** One scan, from a copy of the state. */
+    private final class Read implements Scan.Sink {
+        private final int id = generation;
+        private final List<byte[]> cached = List.copyOf(pages);
+        private final Map<Bytes, Long> changed = new HashMap<>(changes);
+        private final Bytes after = last;
+        private final Optional<Scan.Coverage> known = coverage;
+        private final List<KeyNode> received = new ArrayList<>();
+        private final Scan.Sink sink;
+
+        Read(Scan.Sink sink) {
+            this.sink = sink;
+        }
+
+        Scan.Coverage run() throws EtcdException, InterruptedException {
+            for (Map.Entry<Bytes, Long> change : changed.entrySet()) {
+                if (change.getValue() != 0) {
+                    report(change.getKey(), change.getValue());
+                }
+            }
+            for (byte[] page : cached) {
+                replay(ByteBuffer.wrap(page));
+            }
+            if (known.isPresent()) {
+                return known.get();
+            }
+            Scan.Coverage seen = keys.scan(
+                    keys.revisions().isPresent() ? Scan.names(directory.prefix(), after) : Scan.below(directory, false),
+                    this);
+            complete(id, seen);
+            return seen;
+        }
+
+        private void replay(ByteBuffer page) throws EtcdException, InterruptedException {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            while (page.hasRemaining()) {
+                byte[] array = new byte[page.getInt()];
+                long revision = page.get(array).getLong();
+                Bytes name = Bytes.of(array);
+                if (page.get() == 1) {
+                    sink.subdirectory(new DirectoryNode(Key.of(name, separator), revision));
+                } else if (!changed.containsKey(name)) {
+                    report(name, revision);
+                }
+            }
+            sink.pageEnded(new Scan.Page(0, 0, Duration.ZERO, false));
+        }
+
+        private void report(Bytes name, long revision) throws EtcdException {
+            sink.entry(new KeyEntry(
+                    Key.of(name, separator), Optional.empty(), Optional.empty(), Optional.empty(), revision, 0));
+        }
+
+        @Override
+        public void entry(KeyEntry entry) throws EtcdException {
+            received.add(entry);
+            if (!changed.containsKey(entry.key().bytes())) {
+                report(entry.key().bytes(), entry.modRevision());
+            }
+        }
+
+        @Override
+        public void subdirectory(DirectoryNode child) throws EtcdException {
+            received.add(child);
+            sink.subdirectory(child);
+        }
+
+        @Override
+        public void pageEnded(Scan.Page page) throws InterruptedException {
+            add(id, received);
+            received.clear();
+            sink.pageEnded(page);
+        }
+
+        @Override
+        public void pageDiscarded() {
+            received.clear();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.e3fx.app.keys.search;
+
+import io.e3fx.app.keys.search.Search.End;
+import io.e3fx.app.keys.search.SearchViewModel.Results;
+import io.e3fx.app.keys.search.SearchViewModel.State;
+import io.e3fx.app.keys.search.SearchViewModel.Trigger;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.client.Key;
+import java.util.function.Predicate;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+
+/** Says how far a search got, and offers the next step. Only a complete search reports that nothing matches. */
+final class SearchStatus extends FlowPane {
+    private final Page page;
+    private final SearchViewModel model;
+    private final SearchForm form;
+
+    SearchStatus(Page page, SearchViewModel model, SearchForm form) {
+        this.page = page;
+        this.model = model;
+        this.form = form;
+        getStyleClass().add("search-status");
+        Label status = Nodes.paragraph("", "find-count");
+        status.setId("search-status");
+        status.prefWidthProperty()
+                .bind(widthProperty().map(width -> width.doubleValue() - snappedLeftInset() - snappedRightInset()));
+        getChildren().add(status);
+        model.resultsProperty().subscribe(now -> {
+            status.setText(text(now) + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
+            Nodes.style(
+                    status,
+                    "field-problem",
+                    now.state() instanceof State.Failed || now.state() instanceof State.InvalidPattern);
+        });
+        link("stop", now -> now.state() instanceof State.Running, model::stop);
+        link("start", now -> now.state() instanceof State.Waiting, () -> model.search(form.input(), Trigger.REQUEST));
+        link(
+                "again",
+                now -> now.isOutdated() || now.state() instanceof State.Stopped || now.state() instanceof State.Failed,
+                model::repeat);
+        link(
+                "more",
+                now -> now.state() instanceof State.Ended(End.FirstPage _),
+                () -> model.search(form.input(), Trigger.MORE));
+        link(
+                "names",
+                now -> now.isByPrefix() && now.state() instanceof State.Ended(End.Done _),
+                () -> model.search(form.input(), Trigger.ALL_NAMES));
+        link(
+                "values",
+                now -> now.state() instanceof State.Ended(End.Done _)
+                        && form.input().place() == Query.Place.NAMES
+                        && !form.input().words().isEmpty(),
+                form::searchValues);
+    }
+
+    private void link(String name, Predicate<Results> isOffered, Runnable action) {
+        Hyperlink link = new Hyperlink(page.text("search." + name));
+        link.setId("search-" + name);
+        link.setOnAction(_ -> {
+            link.setVisited(false);
+            form.field().requestFocus();
+            form.field().end();
+            action.run();
+        });
+
+        getChildren().add(Nodes.shownWhen(link, model.resultsProperty().map(isOffered::test)));
+    }
+
+    private String text(Results now) {
+        int count = now.hits().size();
+        String partial = count == 0 ? "" : " " + page.text("search.partial", count);
+        return switch (now.state()) {
+            case State.None _ -> "";
+            case State.Bookmarks _ -> page.text("search.bookmarked", count);
+            case State.Waiting _ -> page.text("search.waiting");
+            case State.InvalidPattern(String message) -> page.text("search.wrong", message);
+            case State.Running _ -> page.text("search.running", now.scannedKeys()) + partial;
+            case State.Stopped _ -> page.text("search.stopped") + partial;
+            case State.Failed(var failure) ->
+                page.text("search.failed", page.context().failureMessages().apply(failure)) + partial;
+            case State.Ended(End.Done(int denied)) when denied > 0 -> page.text("search.refused", denied, count);
+            case State.Ended(End.Done _) ->
+                page.text(now.isByPrefix() ? "search.prefixed" : "search.counted", count, now.scannedKeys());
+            case State.Ended(End.FirstPage _) -> page.text("search.firstPage", now.scannedKeys());
+            case State.Ended(End.Full _) -> page.text("search.full", count);
+            case State.Ended(End.TooSlow(Key key)) -> page.text("search.tooSlow", key.toString()) + partial;
+        };
+    }
+}

@@ -1,0 +1,104 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
+import java.time.Duration;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FindWindowTest extends KitWindow {
+    @BeforeEach
+    void openKeys() {
+        put("/app/one", "port=1");
+        put("/app/two", "port=2");
+        put("/web/port", "3");
+        connect();
+    }
+
+    @Test
+    void completesAPathAndEditsItsKeyWithoutLoadingTheDirectory() {
+        driver.choose(AppCommand.GO_TO);
+        type("/a");
+        driver.press(KeyCode.TAB);
+        type("t");
+        driver.press(KeyCode.ENTER);
+        driver.expect("the value", () -> driver.value().equals("port=2") && !driver.isInTree("/app/two"));
+        driver.choose(AppCommand.EDIT);
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("new");
+        driver.click("#save");
+        assertThat(get("/app/two")).isEqualTo("new");
+        driver.click("#search-close");
+        driver.expect("the key in the tree", () -> driver.isInTree("/app/two") && driver.hasFocus("#key-tree"));
+    }
+
+    @Test
+    void searchesValuesOnRequestThenCopiesAndDeletesHits() {
+        driver.choose(SearchTool.OPEN);
+        type("port");
+        assertThat(status()).isEqualTo("1 match in 3 keys.");
+        driver.click("#search-values");
+        assertThat(status()).isEqualTo("3 matches in 3 keys.");
+        type("=");
+        assertThat(status()).isEqualTo("This search reads every value.");
+        driver.press(KeyCode.ENTER);
+        driver.expect("nothing to delete", () -> !driver.isUsable("#search-delete"));
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.SHIFT, KeyCode.DOWN);
+        driver.press(KeyCode.SHORTCUT, KeyCode.C);
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .isEqualTo("/app/one\tport=1\n/app/two\tport=2");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.press(KeyCode.DELETE);
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(get("/app/one") + get("/app/two") + get("/web/port")).isEqualTo("3");
+        assertThat(status()).startsWith("No matches");
+    }
+
+    @Test
+    void widensSearchFromDirectoryToAllKeys() {
+        driver.reveal("/web");
+        driver.choose(SearchTool.BELOW);
+        type("o");
+        assertThat(status()).isEqualTo("1 match in 1 key.");
+        driver.click("#search-directory");
+        assertThat(status()).isEqualTo("3 matches in 3 keys.");
+    }
+
+    @Test
+    void onlyACompleteSearchSaysNoMatches() {
+        driver.advance(Duration.ofSeconds(5));
+        driver.choose(SearchTool.OPEN);
+        Hold response = cluster.traffic().holdNextResponse(SentRequest::isRead);
+        type("nowhere(");
+        assertThat(status()).isEqualTo("Searching\u2026");
+        driver.press(KeyCode.ESCAPE);
+        assertThat(status()).isEqualTo("Stopped before the end.");
+        response.release();
+        driver.click("#search-again");
+        driver.advance(Duration.ofSeconds(1));
+        assertThat(status()).isEqualTo("No matches in 3 keys.");
+        driver.click("#search-options");
+        driver.robot().clickOn("Regular expression");
+        driver.settle();
+        assertThat(status()).startsWith("Invalid regular expression");
+    }
+
+    private void type(String text) {
+        driver.type(text);
+        driver.advance(Duration.ofMillis(400));
+    }
+
+    private String status() {
+        return FxExtension.onFx(
+                () -> driver.robot().lookup("#search-status").queryLabeled().getText());
+    }
+}

@@ -23,16 +23,12 @@ final class PageCursor {
         LARGE(100, 5_000, 8),
         /** More requests, each of them cheap for the member. */
         SMALL(16, 1_000, 4),
-<<<<<<< HEAD
+        /** The windows of {@link #SMALL}, for keys without values. */
+        NAMES(500, 10_000, 8),
         /**
          * For callers that abort if the first page reports too many keys. Such a scan is short, so its range is never
          * narrowed.
          */
-=======
-        /** The windows of {@link #SMALL}, for keys without values. */
-        NAMES(500, 10_000, 8),
-        /** For a caller that gives up if the first page counts too many keys, so that no window is needed. */
->>>>>>> 0f43d5aa (Replace the Find pane and the Go to dialog with one Find field)
         BOUNDED(16, 5_000, 5_000);
 
         private final int firstKeys;

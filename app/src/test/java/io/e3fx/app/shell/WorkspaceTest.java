@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.local.experiments.ExperimentsTool;
+import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Drawer;
 import io.e3fx.app.page.Notice;
@@ -125,6 +127,8 @@ class WorkspaceTest {
         needed.remove(AppCommand.CLOSE_TAB);
         // These commands exist only for snapshots; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
+        // These exist only for local clusters.
+        needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
         assertThat(workspace.offeredProperty().getValue()).containsExactlyInAnyOrderElementsOf(needed);
     }
 

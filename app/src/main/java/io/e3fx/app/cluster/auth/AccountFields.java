@@ -141,11 +141,10 @@ final class AccountFields {
         first.setPromptText(ui.text("prefix.prompt"));
         first.setAccessibleText(ui.text("prefix"));
         Label hint = Nodes.label("", "remark");
-        hint.textProperty()
-                .bind(name.textProperty()
-                        .map(user -> ui.text(
-                                "prefix.hint",
-                                AccountForm.ownRole(user.isBlank() ? "\u2026" : user.strip(), selection))));
+        name.textProperty().subscribe(typed -> {
+            String user = typed.strip();
+            hint.setText(ui.text("prefix.hint", user.length(), AccountForm.ownRole(user, selection)));
+        });
         form.input(ui.text("prefix"), Nodes.column("field", Nodes.row("connect-row", first, access), hint));
     }
 

@@ -6,6 +6,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.launcher.usage.UsageNode;
 import io.e3fx.testkit.MemberFlags;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import javafx.scene.control.TreeTableView;
 import javafx.scene.input.KeyCode;
@@ -57,6 +58,35 @@ class StorageWindowTest extends KitWindow {
         driver.expect(
                 "the key is open",
                 () -> driver.isUsable("#key-tree") && driver.value().equals("node-2"));
+    }
+
+    @Test
+    void marksAnOutdatedScanAndKeepsTheDatabaseSizeCurrent() {
+        connect();
+        driver.click("#page-storage");
+        driver.click("#storage-scan");
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("the age", () -> driver.shows("Scanned 3 s ago.") && driver.showsPartly("That is 8."));
+
+        put("/large", "x".repeat(500_000));
+        driver.advance(Duration.ofSeconds(2));
+
+        driver.expect("the mark", () -> driver.showsPartly("Outdated: scanned 5 s and 1 revision ago"));
+        driver.expect("the new size", () -> driver.showsPartly("That is 58."));
+    }
+
+    @Test
+    void opensAtTheFirstLevelThatBranches() {
+        cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
+        put("/registry/pods/web", "1");
+        put("/registry/secrets/tls", "2");
+        connect();
+        driver.click("#page-storage");
+        driver.click("#storage-scan");
+
+        driver.expect("the branches", () -> driver.shows("pods/") && driver.shows("secrets/"));
+        assertThat(driver.robot().lookup("#storage-path").queryLabeled().getText())
+                .isEqualTo("/registry/");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.usage;
 
+import io.e3fx.client.maintenance.Maintenance;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,23 @@ public record Usage(
     public Usage {
         largest = List.copyOf(largest);
         mostRewritten = List.copyOf(mostRewritten);
+    }
+
+    /** Combines the scanned keys with a member's current database size. The quota is kept if the status has none. */
+    public Usage withStatus(Endpoint reporter, Maintenance.Status status) {
+        return new Usage(
+                revision,
+                root,
+                largest,
+                mostRewritten,
+                Optional.of(reporter),
+                isRestricted,
+                space.map(old -> Space.ofMember(
+                        status.bytes(),
+                        status.bytesInUse(),
+                        Math.min(root.bytes(), status.bytesInUse()),
+                        root.name().isEmpty() && !isRestricted,
+                        status.quotaBytes().isPresent() ? status.quotaBytes() : old.quotaBytes())));
     }
 
     /** Returns whether the usage was read from a file, in which case the history size of each prefix is known. */

@@ -11,11 +11,9 @@ import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedBar;
 
 /**
- * Shows a breakdown of the database size as a bar with a legend. The bar includes the unused quota, unless that would
- * make the other segments too small to see.
+ * Shows a breakdown of the database size as a bar with a legend. The full width is the quota.
  */
 final class SpacePane extends VBox {
-    private static final double MIN_VISIBLE_SHARE = 0.1;
 
     private static final class Segment extends SegmentedBar.Segment {
         final String id;
@@ -42,12 +40,7 @@ final class SpacePane extends VBox {
         }
         space.limitBytes().ifPresent(limit -> {
             long left = Math.max(0, limit - space.databaseBytes());
-            String text = texts.get("part.left", Sizes.text(left));
-            if ((double) space.databaseBytes() / limit >= MIN_VISIBLE_SHARE) {
-                add(bar, legend, new Segment("left", left), text);
-            } else {
-                legend.getChildren().add(new Label(text));
-            }
+            add(bar, legend, new Segment("left", left), texts.get("part.left", Sizes.text(left)));
         });
         getChildren().addAll(heading, bar, legend);
     }

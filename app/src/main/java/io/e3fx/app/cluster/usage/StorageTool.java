@@ -7,13 +7,18 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.SnapshotUsage;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 
@@ -25,12 +30,14 @@ public final class StorageTool implements Tool {
     public static final AppCommand OPEN = new AppCommand(ID, Icon.STORAGE, "Shortcut+5", AppCommand.Place.RAIL);
 
     private final Page page;
+    private final ObservableValue<ObservedCluster> members;
 
-    public static <M> Feature<M> feature() {
-        return Feature.of((page, _) -> new StorageTool(page), OPEN);
+    public static <M> Feature<M> feature(Function<M, ObservableValue<ObservedCluster>> members) {
+        return Feature.of((page, of) -> new StorageTool(page, members.apply(of)), OPEN);
     }
 
-    private StorageTool(Page page) {
+    private StorageTool(Page page, ObservableValue<ObservedCluster> members) {
+        this.members = members;
         this.page = page;
     }
 
@@ -66,11 +73,18 @@ public final class StorageTool implements Tool {
         }
         StorageTexts texts =
                 new StorageTexts(page.context().texts(), page.context().failureMessages());
-        return new StorageView(model, isSnapshot, texts, name -> {
+        StorageView view = new StorageView(model, members, isSnapshot, texts, name -> {
             Key key = Key.of(name, page.session().access().separator());
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(page.cluster().isDirectory(key) ? key.own() : key);
         });
+        Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), view::refresh);
+        page.scope().watch(Nodes.onScreen(view), isShown -> {
+            ticker.setPlaying(isShown);
+            view.refresh();
+        });
+        page.scope().add(ticker::stop);
+        return view;
     }
 
     private Node unsupported(CommandTable commands) {

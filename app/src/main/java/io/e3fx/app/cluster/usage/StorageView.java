@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.usage;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.usage.StorageViewModel.State;
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PageHeader;
@@ -9,8 +10,11 @@ import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
+import io.e3fx.text.Durations;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
@@ -31,9 +35,21 @@ final class StorageView extends BorderPane {
     private final Label status = Nodes.label("", "remark");
     private final Label problem = Nodes.paragraph("", "field-problem");
     private final ProgressBar progress = new ProgressBar(0);
+    private final Label age = Nodes.paragraph("", "page-note");
+    private final BorderPane body = new BorderPane();
+    private final StorageViewModel model;
+    private final ObservableValue<ObservedCluster> cluster;
     private final Button scan = new Button();
+    private Optional<Usage> sized = Optional.empty();
 
-    StorageView(StorageViewModel model, boolean isSnapshot, StorageTexts texts, Consumer<Bytes> openKey) {
+    StorageView(
+            StorageViewModel model,
+            ObservableValue<ObservedCluster> cluster,
+            boolean isSnapshot,
+            StorageTexts texts,
+            Consumer<Bytes> openKey) {
+        this.model = model;
+        this.cluster = cluster;
         this.texts = texts;
         this.openKey = openKey;
         getStyleClass().add("storage");
@@ -84,11 +100,30 @@ final class StorageView extends BorderPane {
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         SplitPane split = new SplitPane(tabs, new TreemapPane(prefixes, usage.isSnapshot(), texts));
         split.setDividerPositions(0.5);
-        BorderPane body = new BorderPane();
-        usage.space().ifPresent(space -> body.setTop(new SpacePane(space, texts.database(usage, space), texts)));
+
         body.setCenter(split);
         List.of(body, split, tabs).forEach(part -> part.setMinSize(0, 0));
         setCenter(body);
+        refresh();
+    }
+
+    /** Updates the age of the scan and the database size. Sends no request. */
+    void refresh() {
+        model.usageProperty().get().ifPresent(usage -> {
+            Usage current = StorageViewModel.withCurrentSize(usage, cluster.getValue());
+            if (!sized.equals(Optional.of(current))) {
+                sized = Optional.of(current);
+                body.setTop(current.space()
+                        .map(space -> new SpacePane(space, texts.database(current, space), texts))
+                        .orElse(null));
+            }
+            if (!usage.isSnapshot()) {
+                long revisions = cluster.getValue().etcdIndex().orElse(0) - usage.revision();
+                age.setText(texts.get(revisions > 0 ? "outdated" : "age", Durations.text(model.age()), revisions));
+                Nodes.style(age, Styles.WARNING, revisions > 0);
+                body.setBottom(age);
+            }
+        });
     }
 
     private UsageTable keys(String name, List<UsageNode> keys, Usage usage) {

@@ -1,10 +1,15 @@
 package io.e3fx.app.cluster.usage;
 
+import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.usage.ClusterScan;
 import io.e3fx.launcher.usage.Usage;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -29,6 +34,7 @@ final class StorageViewModel {
     private final Background background;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(new State.Idle());
     private final ObjectProperty<Optional<Usage>> usage = new SimpleObjectProperty<>(Optional.empty());
+    private Instant measuredAt = Instant.EPOCH;
     private Subscription running = Subscription.EMPTY;
 
     /** Distinguishes late progress reports of a cancelled scan from those of the next one. */
@@ -47,9 +53,27 @@ final class StorageViewModel {
         return usage;
     }
 
+    /** The time since the last complete scan began. */
+    Duration age() {
+        return Duration.between(measuredAt, background.scheduler().instant());
+    }
+
+    /** Updates the database size of a scan from a poll, preferring the member that was scanned. */
+    static Usage withCurrentSize(Usage scanned, ObservedCluster cluster) {
+        return Stream.concat(scanned.member().flatMap(cluster::at).stream(), cluster.members().stream())
+                .filter(member ->
+                        member.status().isPresent() && member.clientUrl().isPresent())
+                .findFirst()
+                .map(member -> scanned.withStatus(
+                        Endpoint.parse(member.clientUrl().orElseThrow().toString()),
+                        member.status().orElseThrow()))
+                .orElse(scanned);
+    }
+
     void start() {
         cancel();
         int scan = generation;
+        Instant startedAt = background.scheduler().instant();
         state.set(new State.Scanning(0, 0));
         ClusterScan.Progress progress =
                 (keys, knownKeys) -> background.mailbox().post(() -> {
@@ -58,7 +82,9 @@ final class StorageViewModel {
                     }
                 });
         running = background.request(
-                () -> source.read(progress), this::finish, failure -> state.set(new State.Failed(failure)));
+                () -> source.read(progress),
+                measured -> finish(measured, startedAt),
+                failure -> state.set(new State.Failed(failure)));
     }
 
     void cancel() {
@@ -67,7 +93,8 @@ final class StorageViewModel {
         state.set(new State.Idle());
     }
 
-    private void finish(Usage measured) {
+    private void finish(Usage measured, Instant startedAt) {
+        measuredAt = startedAt;
         usage.set(Optional.of(measured));
         state.set(new State.Idle());
     }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
@@ -30,6 +31,7 @@ import javafx.scene.text.Text;
  * so drills down. The arrow keys, Enter and Backspace also navigate.
  */
 final class TreemapPane extends BorderPane {
+    private static final int COLOURS = 8;
     private static final double PADDING = 4;
     private static final double MIN_LABEL_WIDTH = 36;
 
@@ -42,8 +44,8 @@ final class TreemapPane extends BorderPane {
     private final Tooltip tooltip = new Tooltip();
     private final Text textInk = ink("text");
     private final Text gapInk = ink("gap");
-    private final Text prefixInk = ink("prefix");
-    private final Text tileInk = ink("tile");
+    private final List<Text> prefixInks =
+            IntStream.range(0, COLOURS).mapToObj(i -> ink("prefix-" + i)).toList();
     private final Text otherInk = ink("other");
     private final Text ruler = new Text();
 
@@ -85,7 +87,8 @@ final class TreemapPane extends BorderPane {
         Tooltip.install(canvas, tooltip);
         canvas.focusedProperty().subscribe((_, _) -> draw());
         area.layoutBoundsProperty().subscribe((_, _) -> draw());
-        for (Text ink : List.of(textInk, gapInk, prefixInk, tileInk, otherInk)) {
+        for (Text ink : Stream.concat(Stream.of(textInk, gapInk, otherInk), prefixInks.stream())
+                .toList()) {
             ink.fillProperty().subscribe((_, _) -> draw());
             area.getChildren().add(ink);
         }
@@ -181,21 +184,25 @@ final class TreemapPane extends BorderPane {
         double headHeight = ruler.getLayoutBounds().getHeight() + 2 * PADDING;
         outer = place(shown, new Tile(0, 0, Math.max(1, area.getWidth()), Math.max(1, area.getHeight())));
         inner.clear();
-        for (Placed placed : outer) {
+        for (int rank = 0; rank < outer.size(); rank++) {
+            Placed placed = outer.get(rank);
+            Text ink = prefixInks.get(rank % COLOURS);
             Tile tile = placed.tile;
             boolean isOpen = !placed.item.isLeaf() && tile.width() > MIN_LABEL_WIDTH && tile.height() > 2 * headHeight;
-            paint(pen, placed, isOpen ? prefixInk : tileInk, headHeight);
+            paint(pen, placed, ink, headHeight);
             if (isOpen) {
-                inner.addAll(place(
+                List<Placed> children = place(
                         placed.item,
                         new Tile(
                                 tile.x() + PADDING,
                                 tile.y() + headHeight,
                                 tile.width() - 2 * PADDING,
-                                tile.height() - headHeight - PADDING)));
+                                tile.height() - headHeight - PADDING));
+                children.forEach(child -> paint(pen, child, ink, headHeight));
+                inner.addAll(children);
             }
         }
-        inner.forEach(placed -> paint(pen, placed, tileInk, headHeight));
+
         if (!outer.isEmpty()) {
             markCursor(pen, outer.get(cursor));
         }

@@ -66,6 +66,12 @@ final class UsageTable extends TreeTableView<UsageNode> {
     static UsageTable ofPrefixes(Usage usage, StorageTexts texts, Consumer<Bytes> openKey) {
         UsageTable table = new UsageTable(usage.root(), "column.prefix", usage.isSnapshot(), texts, openKey);
         table.addColumn("column.keys", UsageNode::keys, Texts::number);
+        TreeItem<UsageNode> branching = table.getRoot();
+        while (branching.getChildren().size() == 1
+                && !branching.getChildren().getFirst().isLeaf()) {
+            branching = branching.getChildren().getFirst();
+        }
+        table.reveal(branching);
         return table;
     }
 

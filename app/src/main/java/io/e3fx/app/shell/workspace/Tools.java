@@ -41,7 +41,7 @@ public final class Tools {
             LogsTool.feature(ClusterViewModel::members),
             LeasesTool.feature(),
             AccountsTool.feature(),
-            StorageTool.feature(),
+            StorageTool.feature(of -> of.members().clusterProperty()),
             ImportExportTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks));
 
     private Tools() {}

@@ -24,8 +24,8 @@ class SpacePaneTest {
     private final StorageTexts texts = new StorageTexts(bundle, new FailureMessages(bundle));
 
     @ParameterizedTest
-    @CsvSource({"100, 1", "99999, 1", "100000, 0.1", "800000, 0.8", "1200000, 1"})
-    void barOmitsFreeQuotaIfItWouldDwarfDatabase(long databaseBytes, double shareOfBar) {
+    @CsvSource({"100, 0.0001", "99999, 0.1", "100000, 0.1", "800000, 0.8", "1200000, 1"})
+    void barIsDrawnAgainstTheQuota(long databaseBytes, double shareOfBar) {
         var space = new Space(
                 databaseBytes, List.of(new Space.Part(Space.Kind.LIVE, databaseBytes)), OptionalLong.of(QUOTA_BYTES));
         double share = FxExtension.onFx(() -> {

@@ -5,6 +5,7 @@ import io.e3fx.app.local.ClusterControl;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -34,6 +35,7 @@ final class KitClusterControl implements ClusterControl {
     private final InstantSource clock;
     private final Map<String, ProcessState> statuses = new ConcurrentHashMap<>();
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
+    private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
     private volatile Consumer<ClusterEvent> events = _ -> {};
     private volatile CompletableFuture<Void> down = new CompletableFuture<>();
 
@@ -59,6 +61,7 @@ final class KitClusterControl implements ClusterControl {
 
     private void start(String member) {
         cluster.member(member).start();
+        lastFaults.remove(member);
         statuses.put(member, new ProcessState.Running(NO_PID));
         events.accept(new ClusterEvent.Ready(member, cluster.member(member).endpoint()));
     }
@@ -89,7 +92,10 @@ final class KitClusterControl implements ClusterControl {
         switch (command) {
             case ClusterCommand.StartAfter(String member, Duration delay) when delay.isZero() -> start(member);
             case ClusterCommand.Stop(String member) -> kill(member);
-            case ClusterCommand.Kill(String member) -> kill(member);
+            case ClusterCommand.Kill(String member) -> {
+                lastFaults.put(member, new IssuedCommand(command, clock.instant()));
+                kill(member);
+            }
             case ClusterCommand.Lead(String member) -> cluster.changeLeader(cluster.member(member));
             case ClusterCommand.Isolate(String member, Duration duration) -> {
                 cluster.member(member).isolate();
@@ -177,6 +183,11 @@ final class KitClusterControl implements ClusterControl {
     @Override
     public Optional<ProcessState> status(String member) {
         return Optional.ofNullable(statuses.get(member));
+    }
+
+    @Override
+    public Optional<IssuedCommand> lastFault(String member) {
+        return Optional.ofNullable(lastFaults.get(member));
     }
 
     @Override

@@ -68,11 +68,10 @@ class TimelineWindowTest extends KitWindow {
         driver.open("timeline");
         driver.advance(Duration.ofSeconds(5));
         driver.expect(
-                "both are listed",
-                () -> lists(killed + ": Stopped") && lists(successor + " elected leader, term \\d+"));
+                "both are listed", () -> lists(killed + ": Killed") && lists(successor + " elected leader, term \\d+"));
         driver.expect(
                 "both are in the lanes",
-                () -> readout().contains(killed + ": Stopped")
+                () -> readout().contains(killed + ": Killed")
                         && readout().contains("Leader")
                         && readout().contains("Write latency"));
 

@@ -4,6 +4,7 @@ import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -107,6 +108,11 @@ public interface ClusterControl {
 
     /** The status of a member's process; empty if there is no such local member. Does not block. */
     Optional<ProcessState> status(String member);
+
+    /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
+    default Optional<IssuedCommand> lastFault(String member) {
+        return Optional.empty();
+    }
 
     /** The injected faults of the running members, regardless of who injected them. */
     List<InjectedFault> faults();

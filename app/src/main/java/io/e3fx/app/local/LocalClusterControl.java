@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -208,6 +209,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
             }
         }
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines));
+    }
+
+    @Override
+    public Optional<IssuedCommand> lastFault(String member) {
+        return having(member).flatMap(running -> running.lastFault(member));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -240,6 +241,11 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     @Override
     public Optional<String> failure(String member) {
         return control.failure(member);
+    }
+
+    @Override
+    public Optional<IssuedCommand> lastFault(String member) {
+        return control.lastFault(member);
     }
 
     @Override

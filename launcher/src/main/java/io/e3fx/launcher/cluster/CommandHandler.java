@@ -1,11 +1,13 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
     private final CountDownLatch down = new CountDownLatch(1);
     private final Map<String, Thread> delayedStarts = new ConcurrentHashMap<>();
 
+    private final Map<String, IssuedCommand> lastFaults = new ConcurrentHashMap<>();
+
     CommandHandler(LocalCluster cluster) {
         this.cluster = cluster;
     }
@@ -47,6 +51,19 @@ final class CommandHandler implements ClusterCommand.Receiver {
         return down.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
+    Optional<IssuedCommand> lastFault(String member) {
+        return Optional.ofNullable(lastFaults.get(member));
+    }
+
+    /** Returns the process that a fault command is about to affect, and records the time. */
+    private NodeProcess target(String member, ClusterCommand fault) {
+        NodeProcess process = cluster.member(member);
+        if (process.isRunning()) {
+            lastFaults.put(member, new IssuedCommand(fault, Instant.now()));
+        }
+        return process;
+    }
+
     @Override
     public String executeCommand(ClusterCommand command) throws ClusterException, InterruptedException {
         return switch (command) {
@@ -56,29 +73,30 @@ final class CommandHandler implements ClusterCommand.Receiver {
                 yield member + " starts in " + TimeSpan.format(delay);
             }
             case ClusterCommand.Stop(var member) -> {
-                cluster.member(member).stop(MembersShutdown.DEADLINE);
+                target(member, command).stop(MembersShutdown.DEADLINE);
                 yield member + " is stopped";
             }
             case ClusterCommand.Kill(var member) -> {
-                cluster.member(member).kill();
+                target(member, command).kill();
                 yield member + " was killed";
             }
             case ClusterCommand.Pause(var member) -> {
-                cluster.member(member).pause();
+                target(member, command).pause();
                 yield member + " is paused";
             }
             case ClusterCommand.Resume(var member) -> {
                 cluster.member(member).resume();
+                lastFaults.remove(member);
                 yield member + " was resumed";
             }
             case ClusterCommand.Lead(var member) -> lead(cluster.layout().member(member));
             case ClusterCommand.Isolate(var member, var duration) -> {
-                admin(member).isolate(duration);
+                admin(target(member, command)).isolate(duration);
                 cluster.emit(new ClusterEvent.Isolated(member, duration));
                 yield member + " is isolated for " + TimeSpan.format(duration);
             }
             case ClusterCommand.Slow(var member, var by, var duration) -> {
-                admin(member).slow(by, duration);
+                admin(target(member, command)).slow(by, duration);
                 cluster.emit(new ClusterEvent.Slowed(member, by, duration));
                 yield member + " is slowed by " + TimeSpan.format(by) + " for " + TimeSpan.format(duration);
             }
@@ -89,9 +107,11 @@ final class CommandHandler implements ClusterCommand.Receiver {
             }
             case ClusterCommand.Remove(var member) -> {
                 cluster.changes().remove(member);
+                lastFaults.remove(member);
                 yield member + " was removed and its data deleted";
             }
             case ClusterCommand.Wipe(var member) -> {
+                lastFaults.remove(member);
                 cluster.changes().wipe(member);
                 yield member + " was wiped and has rejoined as a new member";
             }
@@ -110,7 +130,8 @@ final class CommandHandler implements ClusterCommand.Receiver {
     }
 
     private String heal(String member) throws ClusterException, InterruptedException {
-        admin(member).heal();
+        admin(cluster.member(member)).heal();
+        lastFaults.remove(member);
         cluster.emit(new ClusterEvent.Healed(member));
         return member + " is healed";
     }
@@ -132,8 +153,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
         return "all members are healed";
     }
 
-    private MemberAdmin admin(String member) throws ClusterException {
-        NodeProcess process = cluster.member(member);
+    private static MemberAdmin admin(NodeProcess process) throws ClusterException {
         process.requireAwake();
         return MemberAdmin.of(process.member());
     }
@@ -167,6 +187,7 @@ final class CommandHandler implements ClusterCommand.Receiver {
         for (String name : names) {
             NodeProcess process = cluster.member(name);
             delayedStarts.remove(name);
+            lastFaults.remove(name);
             if (cluster.changes().isUnfinished(name)) {
                 unfinished.add(name);
             } else {

@@ -7,6 +7,7 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.owner.OwnerPort;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -264,6 +266,11 @@ public final class LocalCluster implements AutoCloseable {
     /** Returns the handler that executes commands, both from this process and from the owner's port. */
     public ClusterCommand.Receiver commandReceiver() {
         return handler;
+    }
+
+    /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
+    public Optional<IssuedCommand> lastFault(String member) {
+        return handler.lastFault(member);
     }
 
     /**

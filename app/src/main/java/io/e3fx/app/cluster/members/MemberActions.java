@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.members;
 
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,11 @@ public interface MemberActions {
 
     /** The state of the member's process; empty unless the member is local. */
     Optional<ProcessState> process(String member);
+
+    /** The last Stop, Kill, Pause, Isolate or Slow command for a member since it was started or resumed. */
+    default Optional<IssuedCommand> lastFault(String member) {
+        return Optional.empty();
+    }
 
     /** Why the member's process crashed or failed to start, with the path of its log; empty if it has not failed. */
     Optional<String> failure(String member);

@@ -1,7 +1,10 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.InjectedFault;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import java.time.Duration;
+import java.time.Instant;
 
 /**
  * An injected fault. The end time is omitted, so that the same fault compares equal across polls.
@@ -10,6 +13,18 @@ import java.time.Duration;
  * @param isPartial whether some links or directions are unaffected
  */
 record Fault(Duration delay, boolean isPartial) {
+
+    /** Whether the command injected this fault and has not expired. */
+    boolean isCausedBy(IssuedCommand issued, Instant now) {
+        return !isPartial
+                && switch (issued.command()) {
+                    case ClusterCommand.Isolate(String _, Duration duration) ->
+                        delay.isZero() && now.isBefore(issued.at().plus(duration));
+                    case ClusterCommand.Slow(String _, Duration by, Duration duration) ->
+                        delay.equals(by) && now.isBefore(issued.at().plus(duration));
+                    default -> false;
+                };
+    }
 
     static Fault of(InjectedFault fault) {
         return new Fault(fault.delay(), fault.isOneWay() || !fault.peerIds().isEmpty());

@@ -5,6 +5,7 @@ import io.e3fx.app.cluster.timeline.TimelineEvent.Elected;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
 import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -46,7 +47,7 @@ final class History {
     private final GapDetector gaps = new GapDetector();
     private @Nullable Observation previous;
     private @Nullable ObservedMember leader;
-    private boolean hasSeenMembers;
+    private Optional<Instant> lastPoll = Optional.empty();
     private Instant nextLatency = Instant.MIN;
     private Duration slowestWrite = Duration.ZERO;
 
@@ -68,7 +69,9 @@ final class History {
             recordMetrics(now);
             previous = now;
         }
-        hasSeenMembers |= !now.cards().isEmpty();
+        if (!now.cards().isEmpty()) {
+            lastPoll = Optional.of(now.at());
+        }
         return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
     }
 
@@ -153,22 +156,45 @@ final class History {
                 : new Lane(name, known.roles(), known.faults());
         lanes.put(card.member().id(), lane);
 
-        Role role = Role.of(card);
-        boolean isNews =
-                lane.roles().current().map(before -> isNews(before, role)).orElse(known == null && hasSeenMembers);
-        if (isNews) {
-            add(new TimelineEvent.RoleChanged(now.at(), name, role));
+        recordRole(now, card, lane, known == null && lastPoll.isPresent());
+        recordFaults(now, lane);
+    }
+
+    private void recordRole(Observation now, Card card, Lane lane, boolean hasJoined) {
+        Optional<IssuedCommand> command = now.lastFault().apply(lane.name());
+        Role role = Role.of(card, command);
+        Optional<Role> before = lane.roles().current();
+        Optional<Instant> knownTime = command.filter(
+                        issued -> Role.causedBy(issued).equals(Optional.of(role)))
+                .map(IssuedCommand::at);
+        if (before.map(old -> isNews(old, role)).orElse(hasJoined)) {
+            Instant at = knownTime.orElse(now.at());
+            add(new TimelineEvent.RoleChanged(knownTime.or(() -> lastPoll).orElse(at), at, lane.name(), role));
+        }
+        if (before.isPresent() && before.get() != role) {
+            // Without a command, the role between the two polls is unknown.
+            knownTime.ifPresentOrElse(at -> lane.roles().backdate(at, role), lane.roles()::interrupt);
         }
         lane.roles().observe(now.at(), role);
+    }
+
+    private void recordFaults(Observation now, Lane lane) {
+        String name = lane.name();
 
         List<Fault> before = lane.faults().current().orElse(List.of());
         List<Fault> faults = now.faultsOf(name);
         before.stream()
                 .filter(fault -> !faults.contains(fault))
                 .forEach(fault -> add(new TimelineEvent.FaultCleared(now.at(), name, fault)));
-        faults.stream()
-                .filter(fault -> !before.contains(fault))
-                .forEach(fault -> add(new TimelineEvent.FaultInjected(now.at(), name, fault)));
+        faults.stream().filter(fault -> !before.contains(fault)).forEach(fault -> {
+            Instant at = now.lastFault()
+                    .apply(name)
+                    .filter(issued -> fault.isCausedBy(issued, now.at()))
+                    .map(IssuedCommand::at)
+                    .orElse(now.at());
+            add(new TimelineEvent.FaultInjected(at, name, fault));
+            lane.faults().backdate(at, faults);
+        });
         lane.faults().observe(now.at(), faults);
     }
 
@@ -203,7 +229,7 @@ final class History {
             return;
         }
         if (isSameMember ? knownTerm.isPresent() && !term.equals(knownTerm) : leader != null) {
-            add(new Elected(at, member.name(), term));
+            add(new Elected(lastPoll.orElse(at), at, member.name(), term));
         }
         leader = member;
     }

@@ -66,7 +66,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             case LEADER -> Ink.LEADER;
             case FOLLOWER, LEARNER, UP -> Ink.FOLLOWER;
             case NO_LEADER, ISOLATED, PAUSED, STARTING, UNSTARTED -> Ink.WARNING_FILL;
-            case UNREACHABLE, STOPPED -> Ink.DANGER_FILL;
+            case UNREACHABLE, STOPPED, KILLED, CRASHED -> Ink.DANGER_FILL;
         };
     }
 
@@ -144,8 +144,12 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         double labelledFrom = axis.right();
         for (TimelineEvent event : history.events()) {
             if (event instanceof Elected elected && elected.at().isAfter(axis.from())) {
-                double x = axis.x(elected.at());
+                // A bracket over the interval in which the election happened.
+                double x = axis.x(elected.earliest());
+                double end = axis.x(elected.at());
+                pen.fill(Ink.TEXT, x, 0.3 * em, end - x, 1);
                 pen.fill(Ink.TEXT, x, 0.3 * em, 1, bottom - 0.3 * em);
+                pen.fill(Ink.TEXT, end, 0.3 * em, 1, bottom - 0.3 * em);
                 String label = elected.term().isPresent()
                         ? texts.get("term", elected.term().getAsLong())
                         : texts.get("election");

@@ -1,7 +1,10 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.members.MembersViewModel.Card;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
+import java.util.Optional;
 
 /** The member's role or state, as shown in its timeline lane. */
 enum Role {
@@ -15,11 +18,13 @@ enum Role {
     /** The member does not respond, for an unknown reason. */
     UNREACHABLE,
     STOPPED,
+    KILLED,
+    CRASHED,
     PAUSED,
     STARTING,
     UNSTARTED;
 
-    static Role of(Card card) {
+    static Role of(Card card, Optional<IssuedCommand> lastFault) {
         return switch (card.member().observedState()) {
             case LEADER -> LEADER;
             case FOLLOWER -> card.member().isLearner() ? LEARNER : FOLLOWER;
@@ -27,13 +32,28 @@ enum Role {
             case LEADERLESS -> NO_LEADER;
             case ISOLATED -> ISOLATED;
             case UNSTARTED -> UNSTARTED;
-            case DOWN, UNREACHABLE -> card.process().map(Role::ofSilent).orElse(UNREACHABLE);
+            case DOWN, UNREACHABLE ->
+                lastFault
+                        .flatMap(Role::causedBy)
+                        .or(() -> card.process().map(Role::ofSilent))
+                        .orElse(UNREACHABLE);
+        };
+    }
+
+    /** The state in which a command leaves the member's process; empty if the process keeps running. */
+    static Optional<Role> causedBy(IssuedCommand issued) {
+        return switch (issued.command()) {
+            case ClusterCommand.Kill _ -> Optional.of(KILLED);
+            case ClusterCommand.Stop _ -> Optional.of(STOPPED);
+            case ClusterCommand.Pause _ -> Optional.of(PAUSED);
+            default -> Optional.empty();
         };
     }
 
     private static Role ofSilent(ProcessState process) {
         return switch (process) {
-            case ProcessState.Stopped _, ProcessState.Failed _ -> STOPPED;
+            case ProcessState.Stopped _ -> STOPPED;
+            case ProcessState.Failed failed -> failed.isKilled() ? KILLED : CRASHED;
             case ProcessState.Paused _ -> PAUSED;
             case ProcessState.Starting _ -> STARTING;
             case ProcessState.Running _, ProcessState.Stopping _ -> UNREACHABLE;

@@ -4,17 +4,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
 
-/**
- * An event in a cluster's history. Its time is the time of the poll that first observed it, except for a {@link
- * WriteGap}.
- */
+/** An event in a cluster's history. It happened between {@link #earliest} and {@link #at}. */
 sealed interface TimelineEvent {
 
+    /** The time of the event if it is known, and otherwise the time of the poll that first observed it. */
     Instant at();
 
-    record Elected(Instant at, String member, OptionalLong term) implements TimelineEvent {}
+    /** For a change of role or leader that only a poll revealed, the time of the preceding poll. */
+    default Instant earliest() {
+        return at();
+    }
 
-    record RoleChanged(Instant at, String member, Role role) implements TimelineEvent {}
+    record Elected(Instant earliest, Instant at, String member, OptionalLong term) implements TimelineEvent {}
+
+    record RoleChanged(Instant earliest, Instant at, String member, Role role) implements TimelineEvent {}
 
     record Removed(Instant at, String member) implements TimelineEvent {}
 

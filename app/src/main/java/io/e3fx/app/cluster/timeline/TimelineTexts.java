@@ -14,6 +14,14 @@ record TimelineTexts(Texts texts) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
+    /** Formats the time of an event, or the interval in which it happened, such as 12:00:01–03. */
+    static String interval(TimelineEvent event) {
+        String from = time(event.earliest());
+        String to = time(event.at());
+        int seconds = to.lastIndexOf(':') + 1;
+        return from.equals(to) ? to : from + "–" + (from.regionMatches(0, to, 0, seconds) ? to.substring(seconds) : to);
+    }
+
     static String time(Instant at) {
         return TIME.format(at.atZone(ZoneId.systemDefault()));
     }

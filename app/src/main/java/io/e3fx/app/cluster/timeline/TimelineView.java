@@ -172,7 +172,7 @@ final class TimelineView extends BorderPane {
         @Override
         protected void updateItem(@Nullable TimelineEvent event, boolean isEmpty) {
             super.updateItem(event, isEmpty);
-            time.setText(event == null ? "" : TimelineTexts.time(event.at()));
+            time.setText(event == null ? "" : TimelineTexts.interval(event));
             setGraphic(event == null ? null : time);
             setText(event == null ? null : texts.event(event));
             setAccessibleText(event == null ? null : time.getText() + " " + getText());

@@ -98,7 +98,8 @@ public final class TimelineViewModel implements AutoCloseable {
                 now,
                 members.clusterProperty().get(),
                 members.cardsProperty().get(),
-                members.faultsProperty().get()));
+                members.faultsProperty().get(),
+                members.actions()::lastFault));
         loop.ifPresent(probes -> {
             probes.drain().forEach(history::record);
             rejection.set(probes.rejection());

@@ -44,6 +44,17 @@ final class Track<T> {
         }
     }
 
+    /** Records a change at a known earlier time. It replaces later observations, which were stale. */
+    void backdate(Instant at, T value) {
+        spans.removeIf(span -> span.from().isAfter(at));
+        Span<T> last = spans.peekLast();
+        if (last != null && last.to().isAfter(at)) {
+            spans.removeLast();
+            spans.addLast(new Span<>(last.from(), at, last.value()));
+        }
+        observe(at, value);
+    }
+
     /** Records that the value is unknown until the next observation. */
     void interrupt() {
         isOpen = false;

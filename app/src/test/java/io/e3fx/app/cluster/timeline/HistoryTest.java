@@ -12,10 +12,14 @@ import io.e3fx.app.session.members.ObservedCluster;
 import io.e3fx.app.session.members.ObservedMember;
 import io.e3fx.app.session.members.ObservedMember.ObservedState;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,7 @@ class HistoryTest {
     private final TimelineTexts texts = new TimelineTexts(Texts.load());
     private List<InjectedFault> faults = List.of();
 
+    private final Map<String, IssuedCommand> commands = new HashMap<>();
     private String idSuffix = "";
 
     @Test
@@ -36,9 +41,41 @@ class HistoryTest {
         assertThat(poll(3_000, 3, 1, DOWN, LEADER, FOLLOWER)).isFalse();
 
         assertThat(events()).containsExactly("m1 elected leader, term 3", "m1: No leader", "m0: Unreachable");
-        assertThat(roleAt(0, 500)).contains(Role.LEADER);
+        assertThat(roleAt(0, 0)).contains(Role.LEADER);
+        assertThat(roleAt(0, 500)).as("between the polls that bracket a change").isEmpty();
+        assertThat(history.events()).extracting(TimelineEvent::earliest).containsExactly(at(1_000), at(0), at(0));
         assertThat(roleAt(0, 2_500)).contains(Role.UNREACHABLE);
         assertThat(roleAt(1, 2_500)).contains(Role.LEADER);
+    }
+
+    @Test
+    void killIsDatedByItsCommandAndPrecedesTheOutage() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        acknowledge(100);
+        commands.put("m0", new IssuedCommand(new ClusterCommand.Kill("m0"), at(200)));
+        // This poll was answered before the kill.
+        poll(250, 2, 1, LEADER, FOLLOWER);
+        send(300, 1_800);
+        poll(2_000, 2, 1, DOWN, FOLLOWER);
+
+        assertThat(events()).containsExactly("No writes for at least 1.2 s", "m0: Killed");
+        assertThat(history.lanes().getFirst().roles().since(at(0)))
+                .containsExactly(
+                        new Track.Span<>(at(0), at(200), Role.LEADER),
+                        new Track.Span<>(at(200), at(2_000), Role.KILLED));
+    }
+
+    @Test
+    void partitionIsDatedByItsCommand() {
+        poll(0, 2, 1, LEADER, FOLLOWER);
+        commands.put("m1", new IssuedCommand(new ClusterCommand.Isolate("m1", Duration.ofSeconds(9)), at(200)));
+        poll(1_000, 2, 1, LEADER, FOLLOWER);
+        faults = List.of(
+                new InjectedFault("m1", InjectedFault.Kind.PARTITION, List.of(), false, Duration.ZERO, at(9_200)));
+        poll(2_000, 2, 1, LEADER, FOLLOWER);
+
+        assertThat(history.events()).extracting(TimelineEvent::at).containsExactly(at(200));
+        assertThat(history.lanes().getLast().faults().at(at(500)).orElseThrow()).hasSize(1);
     }
 
     @Test
@@ -196,7 +233,8 @@ class HistoryTest {
         List<Card> cards = cluster.members().stream()
                 .map(member -> new Card(member, Optional.empty(), Optional.empty()))
                 .toList();
-        return history.record(new Observation(at(millis), cluster, cards, faults));
+        return history.record(
+                new Observation(at(millis), cluster, cards, faults, name -> Optional.ofNullable(commands.get(name))));
     }
 
     private List<String> events() {

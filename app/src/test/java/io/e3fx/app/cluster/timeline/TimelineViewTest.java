@@ -134,7 +134,11 @@ class TimelineViewTest {
                         .toList();
                 model.history()
                         .record(new Observation(
-                                now.minusSeconds(age), cluster, cards, age < 150 ? List.of(partition) : List.of()));
+                                now.minusSeconds(age),
+                                cluster,
+                                cards,
+                                age < 150 ? List.of(partition) : List.of(),
+                                _ -> Optional.empty()));
             }
             follow(ACCESS);
             poll();

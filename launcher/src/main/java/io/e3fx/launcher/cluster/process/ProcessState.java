@@ -73,6 +73,10 @@ public sealed interface ProcessState {
             return new Failed(OptionalInt.of(NOT_STARTED), List.of(blocker.message()), Optional.of(blocker));
         }
 
+        public boolean isKilled() {
+            return exitCode.equals(OptionalInt.of(KILLED));
+        }
+
         /** Describes the failure of the named member, including the cause if known. */
         public String message(String member) {
             return member + " " + end(exitCode)
@@ -81,7 +85,7 @@ public sealed interface ProcessState {
 
         /** Returns the log line that explains the exit. Empty if the process was killed or logged no cause. */
         public Optional<String> failureMessage() {
-            return exitCode.equals(OptionalInt.of(KILLED)) || lastLogLines.isEmpty()
+            return isKilled() || lastLogLines.isEmpty()
                     ? Optional.empty()
                     : Optional.of(lastLogLines.getLast()).filter(line -> !line.contains(INFO_LEVEL));
         }

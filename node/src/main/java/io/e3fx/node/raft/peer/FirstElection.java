@@ -55,6 +55,12 @@ public final class FirstElection {
         }
     }
 
+    /** Returns the minimum timeout of later elections. */
+    Duration electionTimeout() {
+        return Duration.ofMillis(
+                RaftServerConfigKeys.Rpc.timeoutMin(properties, null).toLong(TimeUnit.MILLISECONDS));
+    }
+
     private static TimeDuration of(Duration duration) {
         return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
     }

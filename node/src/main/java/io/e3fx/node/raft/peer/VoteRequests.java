@@ -8,8 +8,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 
 /** Sends vote requests once this member is allowed to campaign. Thread-safe; may block until Ratis interrupts. */
 public final class VoteRequests {
-    /** How long vote requests are retried while other initial members may not be allowed to vote yet. */
-    private static final Duration BOOTSTRAPPING = Duration.ofMillis(500);
 
     private static final Duration PAUSE = Duration.ofMillis(10);
 
@@ -66,7 +64,8 @@ public final class VoteRequests {
         first.onCampaign();
         awaitEligibility();
         preparation.prepare(request);
-        long end = System.nanoTime() + BOOTSTRAPPING.toNanos();
+        // Other initial members may not be allowed to vote yet, and giving up would cost an election timeout.
+        long end = System.nanoTime() + first.electionTimeout().toNanos();
         while (true) {
             try {
                 return sender.send(request);

@@ -13,6 +13,8 @@ import java.util.Queue;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 
 class VoteRequestsTest {
@@ -69,8 +71,27 @@ class VoteRequestsTest {
         assertThat(sent).isEmpty();
     }
 
+    @Test
+    void retriesDuringBootstrapForOneElectionTimeout() throws IOException {
+        RequestVoteRequestProto request = RequestVoteRequestProto.getDefaultInstance();
+        failures = 60;
+        new VoteRequests(this::send, () -> Eligibility.BOOTSTRAPPING, first(), NOTHING).requestVote(request);
+        assertThat(sent).hasSize(61);
+
+        failures = 60;
+        VoteRequests impatient = new VoteRequests(
+                this::send, () -> Eligibility.BOOTSTRAPPING, first(TimeDuration.ONE_MILLISECOND), NOTHING);
+        assertThatThrownBy(() -> impatient.requestVote(request)).hasMessage("not reached");
+    }
+
     private static FirstElection first() {
-        return new FirstElection(new RaftProperties());
+        return first(TimeDuration.ONE_MINUTE);
+    }
+
+    private static FirstElection first(TimeDuration electionTimeout) {
+        RaftProperties properties = new RaftProperties();
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, electionTimeout);
+        return new FirstElection(properties);
     }
 
     private RequestVoteReplyProto send(RequestVoteRequestProto request) throws IOException {

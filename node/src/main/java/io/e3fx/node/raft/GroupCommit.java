@@ -21,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ final class GroupCommit implements AutoCloseable {
     private final Sender sender;
     private final RaftLimits limits;
     private final Duration requestTimeout;
+    private final LongSupplier nanoTime;
     private final Thread worker;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -62,11 +64,12 @@ final class GroupCommit implements AutoCloseable {
         CompletableFuture<Void> send(byte[] batch);
     }
 
-    GroupCommit(Origin origin, Sender sender, RaftLimits limits, Duration requestTimeout) {
+    GroupCommit(Origin origin, Sender sender, RaftLimits limits, Duration requestTimeout, LongSupplier nanoTime) {
         this.origin = origin;
         this.sender = sender;
         this.limits = limits;
         this.requestTimeout = requestTimeout;
+        this.nanoTime = nanoTime;
         this.worker = Thread.ofPlatform().daemon().name("group-commit").unstarted(this::run);
     }
 
@@ -76,7 +79,7 @@ final class GroupCommit implements AutoCloseable {
 
     /** Never blocks; see {@link io.e3fx.node.machine.Consensus#propose}. */
     <R> CompletableFuture<Committed<R>> propose(Command<R> command) {
-        Waiting<R> waiting = new Waiting<>(command, System.nanoTime() + requestTimeout.toNanos());
+        Waiting<R> waiting = new Waiting<>(command, nanoTime.getAsLong() + requestTimeout.toNanos());
         lock.lock();
         try {
             if (closed) {
@@ -214,7 +217,7 @@ final class GroupCommit implements AutoCloseable {
 
     /** Fails the commands that timed out before any member received them, and returns the rest. */
     private List<Waiting<?>> withoutOverdue(List<Waiting<?>> batch) {
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         List<Waiting<?>> inTime = new ArrayList<>(batch.size());
         for (Waiting<?> one : batch) {
             if (one.deadlineNanos - now > 0) {
@@ -238,7 +241,7 @@ final class GroupCommit implements AutoCloseable {
         long deadline = next.waiting.getFirst().deadlineNanos;
         boolean maybeAccepted = false;
         while (!next.completion.isDone()) {
-            if (deadline - System.nanoTime() <= 0) {
+            if (deadline - nanoTime.getAsLong() <= 0) {
                 if (maybeAccepted) {
                     fail(next, new CommitUnknownException(TIMED_OUT));
                 }
@@ -278,8 +281,8 @@ final class GroupCommit implements AutoCloseable {
         return true;
     }
 
-    private static long upTo(Duration timeout, long deadline) {
-        return Math.min(timeout.toNanos(), deadline - System.nanoTime());
+    private long upTo(Duration timeout, long deadline) {
+        return Math.min(timeout.toNanos(), deadline - nanoTime.getAsLong());
     }
 
     private <R> CompletableFuture<Committed<R>> rejected(String message) {

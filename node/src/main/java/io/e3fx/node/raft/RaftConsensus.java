@@ -149,7 +149,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 network, new LogSenders.Pace(settings.timing().heartbeat(), limits.maxInFlightAppends()), measurements);
         this.links = new PeerLinks(clusterId, network, limits.attempt());
         this.commits = new GroupCommit(
-                settings.self().origin(), this::send, limits, settings.timing().request());
+                settings.self().origin(), this::send, limits, settings.timing().request(), System::nanoTime);
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
         this.appliedIndex = AppliedIndexFile.of(settings);

@@ -161,7 +161,7 @@ final class PeerLinkTest {
             List<CompletableFuture<byte[]>> calls = new ArrayList<>();
             Thread breaking = Thread.ofPlatform().start(this::breakConnections);
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-            while (System.nanoTime() - end < 0) {
+            while (calls.isEmpty() || System.nanoTime() - end < 0) {
                 CompletableFuture<byte[]> call = link.call(NEVER, new byte[0]);
                 if (!call.isDone()) {
                     calls.add(call);

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +48,7 @@ class GroupCommitTest {
     private static final Origin SELF = new Origin(ONE.members().getFirst().id(), 7);
 
     private final FakeLeader leader = new FakeLeader(State.initial(ONE));
+    private final AtomicLong nanos = new AtomicLong();
     private final List<GroupCommit> opened = new ArrayList<>();
 
     @AfterEach
@@ -200,59 +202,74 @@ class GroupCommitTest {
     }
 
     @Test
-    void reportsNotCommittedIfBatchWasNeverAccepted() {
+    void reportsNotCommittedIfBatchWasNeverAccepted() throws Exception {
         leader.failure = new NotCommittedException("there is no leader");
         GroupCommit commits = open(SHORT, LONG);
-        assertFailed(commits.propose(set("a")), NotCommittedException.class);
-        assertThat(leader.sent).isNotEmpty();
+        var a = commits.propose(set("a"));
+        var _ = leader.next();
+        advance(SHORT);
+        assertFailed(a, NotCommittedException.class);
     }
 
     @Test
-    void reportsUnknownOutcomeIfBatchMayBeAccepted() {
+    void reportsUnknownOutcomeIfBatchMayBeAccepted() throws Exception {
         leader.failure = new IOException("connection reset");
         GroupCommit commits = open(SHORT, LONG);
-        assertFailed(commits.propose(set("a")), CommitUnknownException.class);
+        var a = commits.propose(set("a"));
+        var _ = leader.next();
+        advance(SHORT);
+        assertFailed(a, CommitUnknownException.class);
     }
 
     @Test
     void singleAmbiguousAttemptMakesOutcomeUnknown() throws Exception {
-        GroupCommit commits = open(Duration.ofMillis(500), LONG);
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent first = leader.next();
         leader.failure = new NotCommittedException("there is no leader");
         first.response().completeExceptionally(new IOException("connection reset"));
+        var _ = leader.next();
+        advance(LONG);
         assertFailed(a, CommitUnknownException.class);
     }
 
     @Test
-    void timesOutWithoutResponse() {
+    void timesOutWithoutResponse() throws Exception {
         GroupCommit commits = open(SHORT, LONG);
-        assertFailed(commits.propose(set("a")), CommitUnknownException.class);
+        var a = commits.propose(set("a"));
+        var _ = leader.next();
+        advance(SHORT);
+        assertFailed(a, CommitUnknownException.class);
     }
 
     @Test
     void lateResponseDoesNotExtendDeadline() throws Exception {
-        Duration deadline = Duration.ofSeconds(1);
-        GroupCommit commits = open(deadline, LONG);
-        long begin = System.nanoTime();
+        Duration deadline = Duration.ofHours(1);
+        GroupCommit commits = open(deadline, deadline);
         var a = commits.propose(set("a"));
-        leader.next().response().completeOnTimeout(null, 800, TimeUnit.MILLISECONDS);
+        Sent first = leader.next();
+        advance(deadline.minus(SHORT));
+        first.response().complete(null);
+        var _ = leader.next();
+        assertThat(a).isNotDone();
+        advance(SHORT);
         assertFailed(a, CommitUnknownException.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isBetween(deadline, deadline.plusMillis(600));
     }
 
     @Test
     void commandQueuedAfterLostBatchKeepsOwnDeadline() throws Exception {
-        GroupCommit commits = open(Duration.ofSeconds(2), LONG);
-        long begin = System.nanoTime();
+        GroupCommit commits = withLongTimeouts();
         var lost = commits.propose(set("lost"));
-        var _ = leader.next();
+        Sent first = leader.next();
         leader.failure = new NotCommittedException("there is no leader");
+        advance(SHORT);
         var soon = commits.propose(set("soon"));
-        RaftCluster.await(
-                "half of the time has elapsed", () -> System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1));
+        advance(SHORT);
         var late = commits.propose(set("late"));
+        loseAfter(LONG.minus(SHORT).minus(SHORT), first);
         assertFailed(lost, CommitUnknownException.class);
+        assertThat(leader.next().batch().commands()).containsExactly(set("soon"), set("late"));
+        advance(SHORT);
         assertFailed(soon, NotCommittedException.class);
         assertThat(late).isNotDone();
         leader.failure = null;
@@ -264,9 +281,10 @@ class GroupCommitTest {
 
     @Test
     void toleratesLateCommitOfAbandonedBatch() throws Exception {
-        GroupCommit commits = open(Duration.ofMillis(300), LONG);
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent lost = leader.next();
+        loseAfter(LONG, lost);
         assertFailed(a, CommitUnknownException.class);
         var b = commits.propose(set("b"));
         Sent next = leader.next();
@@ -279,9 +297,10 @@ class GroupCommitTest {
 
     @Test
     void skipsAbandonedBatchCommittedAfterNewerBatch() throws Exception {
-        GroupCommit commits = open(Duration.ofMillis(300), LONG);
+        GroupCommit commits = withLongTimeouts();
         var a = commits.propose(set("a"));
         Sent lost = leader.next();
+        loseAfter(LONG, lost);
         assertFailed(a, CommitUnknownException.class);
         var b = commits.propose(set("b"));
         Applied after = leader.commit(commits, leader.next());
@@ -352,7 +371,7 @@ class GroupCommitTest {
 
     @Test
     void closeBeforeStartFailsQueuedCommands() {
-        GroupCommit commits = new GroupCommit(SELF, leader, limits(LONG), LONG);
+        GroupCommit commits = new GroupCommit(SELF, leader, limits(LONG), LONG, nanos::get);
         var waits = commits.propose(set("a"));
         commits.close();
         assertFailed(waits, NotCommittedException.class);
@@ -384,13 +403,22 @@ class GroupCommitTest {
         return batches;
     }
 
+    private void advance(Duration time) {
+        nanos.addAndGet(time.toNanos());
+    }
+
+    private void loseAfter(Duration time, Sent sent) {
+        advance(time);
+        sent.response().completeExceptionally(new IOException("connection reset"));
+    }
+
     private GroupCommit withLongTimeouts() {
         return open(LONG, LONG);
     }
 
     private GroupCommit open(Duration requestTimeout, Duration attempt) {
         leader.applied = new Applied(State.initial(ONE), 0, 0);
-        GroupCommit commits = new GroupCommit(SELF, leader, limits(attempt), requestTimeout);
+        GroupCommit commits = new GroupCommit(SELF, leader, limits(attempt), requestTimeout, nanos::get);
         opened.add(commits);
         commits.start();
         return commits;

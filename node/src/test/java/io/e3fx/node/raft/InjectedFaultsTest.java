@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,11 +32,6 @@ final class InjectedFaultsTest {
     private Path folder;
 
     private RaftCluster cluster;
-
-    @BeforeEach
-    void start() throws Exception {
-        start(new RaftCluster(folder, 3, 1_000_000));
-    }
 
     private void start(RaftCluster unstarted) throws Exception {
         cluster = unstarted;
@@ -62,6 +56,7 @@ final class InjectedFaultsTest {
     @ParameterizedTest
     @MethodSource("cuts")
     void partitionedLeaderStepsDownAndRejoinsAsFollower(Effect cut) throws Exception {
+        start(new RaftCluster(folder, 3, 1_000_000));
         MemberId old = cluster.leader();
         // Read once before the partition: this leadership check must not be reused for a later read.
         cluster.member(old).readBarrier().get(30, TimeUnit.SECONDS);
@@ -85,6 +80,7 @@ final class InjectedFaultsTest {
 
     @Test
     void faultExpiresAutomatically() throws Exception {
+        start(new RaftCluster(folder, 3, 1_000_000));
         MemberId follower = cluster.follower();
         cluster.faults
                 .get(follower)
@@ -95,9 +91,14 @@ final class InjectedFaultsTest {
 
     @Test
     void dropsCallsInOnlyOneDirection() throws Exception {
+        start(new RaftCluster(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();
-        begin(follower, new Fault(Optional.of(leader), EnumSet.of(Direction.OUT), new Effect.Drop()));
+        // Either peer may become the leader while the read waits.
+        cluster.ids().stream()
+                .filter(peer -> !peer.equals(follower))
+                .forEach(peer ->
+                        begin(follower, new Fault(Optional.of(peer), EnumSet.of(Direction.OUT), new Effect.Drop())));
 
         cluster.set(leader, "/a", "x");
         RaftCluster.await(
@@ -113,6 +114,7 @@ final class InjectedFaultsTest {
 
     @Test
     void delayedFollowerDoesNotBlockOthers() throws Exception {
+        start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId follower = cluster.follower();
         Duration delay = Duration.ofMillis(100);
@@ -131,10 +133,7 @@ final class InjectedFaultsTest {
     /** If delays accumulated, messages would queue up, because heartbeats are less than 100 ms apart. */
     @Test
     void injectedDelayDoesNotAccumulateAcrossWrites() throws Exception {
-        cluster.close();
-        RaftCluster stable = new RaftCluster(folder.resolve("stable"), 3, 1_000_000);
-        stable.election = RaftCluster.KEEPS_FIRST_LEADER;
-        start(stable);
+        start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId follower = cluster.follower();
         begin(follower, new Fault(Optional.empty(), BOTH, new Effect.Delay(Duration.ofMillis(100))));
         long before = cluster.set(follower, "/n", "0").applied().raftIndex();
@@ -148,6 +147,7 @@ final class InjectedFaultsTest {
 
     @Test
     void resolvesLostTransferResponseByCheckingLeader() throws Exception {
+        start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
         MemberId leader = cluster.leader();
         MemberId contacted = cluster.follower();
         // Drop the transfer request. After the fault is cleared, the next call breaks the connection, which leaves the

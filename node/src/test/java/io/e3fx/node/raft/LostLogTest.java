@@ -35,8 +35,9 @@ class LostLogTest {
 
     @BeforeEach
     void startAndWrite() throws Exception {
-        cluster = new RaftCluster(folder, 1, 1_000_000);
+        cluster = RaftCluster.withStableLeader(folder, 1, 1_000_000);
         cluster.startAll();
+        cluster.awaitNewestFormat();
         id = cluster.ids().getFirst();
         cluster.set(id, "/first", "1");
     }

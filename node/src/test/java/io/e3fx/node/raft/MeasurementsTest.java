@@ -21,7 +21,7 @@ class MeasurementsTest {
 
     @Test
     void leaderMeasuresRoundTripPerFollower() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
             CountedMeasurements measured = cluster.measured.get(leader);
@@ -40,7 +40,7 @@ class MeasurementsTest {
 
     @Test
     void countsFailuresOnlyForStoppedFollower() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
             MemberId down = cluster.follower();
@@ -64,7 +64,7 @@ class MeasurementsTest {
 
     @Test
     void measuresLogSyncsAndSnapshotsOnEachMember() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, SNAPSHOT_ENTRIES)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, SNAPSHOT_ENTRIES)) {
             cluster.startAll();
             MemberId leader = cluster.leader();
             for (int i = 0; i < 3 * SNAPSHOT_ENTRIES; i++) {

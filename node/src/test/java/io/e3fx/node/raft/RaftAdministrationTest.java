@@ -66,7 +66,7 @@ class RaftAdministrationTest {
 
     @Test
     void transferToCurrentLeaderSucceedsImmediately() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
             cluster.set(id, "/a", "1");
@@ -161,8 +161,7 @@ class RaftAdministrationTest {
 
     @Test
     void onlyLeaderReportsFollowers() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
-            cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, NO_SNAPSHOTS)) {
             cluster.startAll();
             cluster.awaitNewestFormat();
             MemberId leader = cluster.leader();

@@ -69,12 +69,6 @@ import org.apache.ratis.util.ProtoUtils;
 public final class RaftCluster implements AutoCloseable {
     public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    /**
-     * The election timeout for a test that needs one leader throughout. With the default timeout, a JVM pause could
-     * cause a leader change.
-     */
-    static final Duration KEEPS_FIRST_LEADER = Duration.ofMinutes(2);
-
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Uses small log segments, so that snapshots actually cause a purge. */
@@ -149,6 +143,16 @@ public final class RaftCluster implements AutoCloseable {
         initialMembership
                 .members()
                 .forEach(member -> urls.put(member.id(), member.peerUrls().getFirst()));
+    }
+
+    /**
+     * Returns a cluster that keeps its first leader and term, because its election timeout is longer than a test. With the
+     * default, a pause of the JVM deposes the leader, even of a single member.
+     */
+    public static RaftCluster withStableLeader(Path folder, int members, long snapshotEntries) throws IOException {
+        RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);
+        cluster.election = Duration.ofMinutes(2);
+        return cluster;
     }
 
     /** Returns the IDs of the initial members. */
@@ -361,14 +365,15 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     public MemberId leader() {
+        List<Leadership> seen = new ArrayList<>();
         await("all members know the leader", () -> {
-            List<Leadership> seen =
-                    running.values().stream().map(RaftConsensus::leadership).toList();
+            seen.clear();
+            running.values().forEach(member -> seen.add(member.leadership()));
             return seen.stream().map(Leadership::leader).distinct().count() == 1
                     && seen.getFirst().leader().isPresent()
                     && seen.stream().anyMatch(one -> one.role() == Leadership.Role.LEADER);
         });
-        return running.values().iterator().next().leadership().leader().orElseThrow();
+        return seen.getFirst().leader().orElseThrow();
     }
 
     public MemberId follower() {

@@ -87,9 +87,8 @@ class RaftConsensusTest {
 
     @Test
     void notifiesFollowerOfCommitBeforeNextHeartbeat() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, NO_SNAPSHOTS)) {
             cluster.heartbeat = Duration.ofSeconds(5);
-            cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
             cluster.startAll();
             MemberId follower = cluster.follower();
             Instant begin = Instant.now();
@@ -238,7 +237,7 @@ class RaftConsensusTest {
 
     @Test
     void laggingMemberReceivesSnapshotThenLog() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 50)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 50)) {
             cluster.startAll();
             MemberId away = cluster.follower();
             cluster.stop(away);
@@ -259,6 +258,7 @@ class RaftConsensusTest {
     void restoresStateFromSnapshotAndLog() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 20)) {
             cluster.startAll();
+            cluster.awaitNewestFormat();
             MemberId id = cluster.ids().getFirst();
             for (int i = 0; i < 105; i++) {
                 cluster.set(id, "/k" + i % 10, "v" + i);
@@ -278,7 +278,7 @@ class RaftConsensusTest {
 
     @Test
     void recoversFromCrashBetweenSnapshotInstallAndLogPurge() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 50)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 50)) {
             cluster.startAll();
             MemberId away = cluster.follower();
             cluster.stop(away);

@@ -50,7 +50,7 @@ class RaftFaultTest {
             cluster.startAll();
             MemberId first = cluster.leader();
             byte[] batch = batch(new Origin(new MemberId(42), 1), "/queue");
-            sendUntilTaken(links, first, batch);
+            sendUntilTaken(cluster, links, batch);
             cluster.stop(first);
             MemberId second = cluster.leader();
             long before = cluster.set(second, "/mark", "1")
@@ -59,7 +59,7 @@ class RaftFaultTest {
                     .v2()
                     .store()
                     .etcdIndex();
-            sendUntilTaken(links, second, batch);
+            sendUntilTaken(cluster, links, batch);
             long after = cluster.set(second, "/mark", "2")
                     .applied()
                     .state()
@@ -225,9 +225,9 @@ class RaftFaultTest {
         }
     }
 
-    private static void sendUntilTaken(PeerLinks links, MemberId leader, byte[] batch) {
+    private static void sendUntilTaken(RaftCluster cluster, PeerLinks links, byte[] batch) {
         RaftCluster.await("the leader accepts the proposal", () -> {
-            CompletableFuture<Void> response = links.propose(leader, batch);
+            CompletableFuture<Void> response = links.propose(cluster.leader(), batch);
             return response.handle((done, failure) -> failure == null).join();
         });
     }

@@ -79,15 +79,17 @@ class RaftLeaseTest {
 
     @Test
     void newLeaderRestoresFullTtl() throws Exception {
-        MemberId old = cluster.leader();
-        MemberId next = cluster.follower();
-        grant(old, Duration.ofSeconds(60));
-        Duration before = left(next).orElseThrow();
-        RaftCluster.await("a second", () -> isBelow(before.minusSeconds(1), next));
+        Duration ttl = Duration.ofSeconds(60);
+        grant(cluster.leader(), ttl);
+        RaftCluster.await("a second", () -> isBelow(ttl.minusSeconds(1), cluster.follower()));
 
-        cluster.stop(old);
-        assertThat(left(next).orElseThrow()).isBetween(before.minusMillis(900), before.plusSeconds(1));
-        assertThat(renew(next)).contains(Duration.ofSeconds(60));
+        long stoppedNanos = System.nanoTime();
+        cluster.stop(cluster.leader());
+
+        MemberId next = cluster.alive().getFirst();
+        Duration restored = left(next).orElseThrow();
+        assertThat(restored).isBetween(ttl.minusNanos(System.nanoTime() - stoppedNanos), ttl);
+        assertThat(renew(next)).contains(ttl);
     }
 
     @Test

@@ -28,12 +28,8 @@ class ShutdownTransferTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new RaftCluster(folder, 3, 1_000_000);
-        cluster.election = RaftCluster.KEEPS_FIRST_LEADER;
-        // The member with the lowest ID campaigns at once, so it starts last.
-        for (MemberId id : cluster.ids().reversed()) {
-            cluster.start(id);
-        }
+        cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000);
+        cluster.startAll();
         leader = cluster.leader();
         followers = cluster.ids().stream().filter(id -> !id.equals(leader)).toList();
         for (MemberId id : cluster.ids()) {

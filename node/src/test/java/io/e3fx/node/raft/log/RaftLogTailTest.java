@@ -37,7 +37,7 @@ class RaftLogTailTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 9})
     void truncatesTornRecordAndKeepsEarlierOnes(int writtenBytes) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path file = openFile();
             long end = endOf(file);
@@ -56,8 +56,9 @@ class RaftLogTailTest {
     /** The log is larger than the read buffer, and records span buffer boundaries. */
     @Test
     void findsEndOfLargeLog() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
+            cluster.awaitNewestFormat();
             MemberId id = cluster.ids().getFirst();
             for (int i = 0; i < 10; i++) {
                 cluster.set(id, "/k" + i, "v".repeat(20_000));
@@ -79,7 +80,7 @@ class RaftLogTailTest {
 
     @Test
     void repairsLogOnStartup() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             put(openFile(), endOf(openFile()), RECORD_OF_100, RECORD_OF_100.length);
             cluster.start(id);
@@ -90,7 +91,7 @@ class RaftLogTailTest {
 
     @Test
     void leavesIntactLogUnchanged() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             byte[] before = Files.readAllBytes(openFile());
             assertThat(RaftLogTail.repair(wal(id))).isEmpty();
@@ -100,7 +101,7 @@ class RaftLogTailTest {
 
     @Test
     void doesNotMistakeCorruptionForTornWrite() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path file = openFile();
             flip(file, endOf(file) / 2);
@@ -115,7 +116,7 @@ class RaftLogTailTest {
 
     @Test
     void doesNotTruncateCompleteButCorruptLastRecord() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path file = openFile();
             flip(file, endOf(file) - 6);
@@ -126,7 +127,7 @@ class RaftLogTailTest {
     /** Disks write the pages of a file in any order. */
     @Test
     void truncatesLastRecordWithHole() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Path appliedIndex = wal(id).resolveSibling("applied-index");
             byte[] beforeWrite = Files.readAllBytes(appliedIndex);
@@ -148,8 +149,9 @@ class RaftLogTailTest {
     /** The records after the hole may have been acknowledged. */
     @Test
     void reportsHoleBeforeValidRecordsAsCorruption() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
+            cluster.awaitNewestFormat();
             MemberId id = cluster.ids().getFirst();
             cluster.set(id, "/long", "x".repeat(20_000));
             cluster.set(id, "/after", "1");
@@ -168,7 +170,7 @@ class RaftLogTailTest {
 
     @Test
     void reportsCorruptionInClosedSegment() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             cluster.start(id);
             // A new term starts a new segment.
@@ -184,8 +186,9 @@ class RaftLogTailTest {
 
     @Test
     void countsEntriesUnlessSegmentIsCorrupt() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
+            cluster.awaitNewestFormat();
             MemberId id = cluster.ids().getFirst();
             long raftIndex = cluster.set(id, "/k", "value").applied().raftIndex();
             cluster.stop(id);
@@ -199,7 +202,7 @@ class RaftLogTailTest {
 
     @Test
     void startupFailsIfLeadingEntriesAreMissing() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = write(cluster);
             Files.move(openFile(), openFile().resolveSibling("log_inprogress_7"));
             assertThatThrownBy(() -> cluster.start(id))
@@ -217,6 +220,7 @@ class RaftLogTailTest {
 
     private static MemberId write(RaftCluster cluster) throws Exception {
         cluster.startAll();
+        cluster.awaitNewestFormat();
         MemberId id = cluster.ids().getFirst();
         for (int i = 0; i < 10; i++) {
             cluster.set(id, "/k" + i, "value " + i);

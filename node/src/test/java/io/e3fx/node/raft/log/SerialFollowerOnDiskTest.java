@@ -36,7 +36,7 @@ class SerialFollowerOnDiskTest {
     /** The leader resends the rejected entries, followed by newer ones. */
     @Test
     void acknowledgesOnlySyncedEntries(@TempDir Path folder) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             for (long index = 0; index < 100; index += 2) {
                 CompletableFuture<?> first = leader.send(index);
@@ -56,7 +56,7 @@ class SerialFollowerOnDiskTest {
      */
     @Test
     void commitsOnlyEntriesSentByLeader(@TempDir Path folder) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             RaftLog log = leader.division().getRaftLog();
             leader.send(0).get(30, SECONDS);
@@ -74,7 +74,7 @@ class SerialFollowerOnDiskTest {
 
     @Test
     void keepsConfigurationWhenEarlierEntriesAreResent(@TempDir Path folder) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             List<LogEntryProto> entries =
                     List.of(leader.configuration(1, 0), logEntries(1).getFirst(), leader.configuration(1, 2));
@@ -88,7 +88,7 @@ class SerialFollowerOnDiskTest {
 
     @Test
     void keepsConfigurationSentWithConflictingEntries(@TempDir Path folder) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(
                             1,
@@ -116,7 +116,7 @@ class SerialFollowerOnDiskTest {
     /** Sends a late chunk from a deposed leader, and a non-final chunk. */
     @Test
     void incompleteSnapshotDoesNotChangeConfiguration(@TempDir Path folder) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(2, RaftLog.INVALID_LOG_INDEX, List.of(leader.configuration(2, 0)))
                     .get(30, SECONDS);
@@ -139,7 +139,7 @@ class SerialFollowerOnDiskTest {
      */
     @Test
     void skipsSnapshotCoveredByLog(@TempDir Path folder) throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 3, 1_000_000)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, 1_000_000)) {
             Leader leader = leader(cluster);
             leader.send(0, 1, 2, 3).get(30, SECONDS);
             leader.send(

@@ -25,7 +25,7 @@ class TermFileTest {
 
     @Test
     void restoresTermFromLog() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             write("term=1", "votedFor=" + OTHER);
 
@@ -37,7 +37,7 @@ class TermFileTest {
 
     @Test
     void restoresTermFromSnapshot() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, 1)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, 1)) {
             MemberId id = threeTerms(cluster);
             Path log = file().resolveSibling(".");
             try (Stream<Path> files = Files.list(log)) {
@@ -58,7 +58,7 @@ class TermFileTest {
 
     @Test
     void votesForItselfInRestoredTerm() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());
             for (List<String> older : List.of(List.of("term=1", "votedFor=" + OTHER), List.<String>of())) {
@@ -75,7 +75,7 @@ class TermFileTest {
 
     @Test
     void leavesCurrentOrUnreadableFileUnchanged() throws Exception {
-        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             MemberId id = threeTerms(cluster);
             TermFile file = new TermFile(file().getParent());
             for (String content : List.of("term=3", "term=4", "term=x", "votedFor=" + OTHER, "\\u12")) {

@@ -54,7 +54,7 @@ class PeerCallHandlerTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new RaftCluster(folder, 1, 1_000_000);
+        cluster = RaftCluster.withStableLeader(folder, 1, 1_000_000);
         cluster.startAll();
         cluster.awaitNewestFormat();
         id = cluster.leader();
@@ -141,7 +141,7 @@ class PeerCallHandlerTest {
 
     @Test
     void nonLeaderRejectsReadIndex() throws Exception {
-        try (RaftCluster three = new RaftCluster(folder.resolve("three"), 3, 1_000_000);
+        try (RaftCluster three = RaftCluster.withStableLeader(folder.resolve("three"), 3, 1_000_000);
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
             MemberId follower = three.follower();
@@ -188,7 +188,7 @@ class PeerCallHandlerTest {
 
     @Test
     void nonLeaderReportsBatchAsNotCommitted() throws Exception {
-        try (RaftCluster three = new RaftCluster(folder.resolve("three"), 3, 1_000_000);
+        try (RaftCluster three = RaftCluster.withStableLeader(folder.resolve("three"), 3, 1_000_000);
                 PeerLinks links = links(three, three.clusterId())) {
             three.startAll();
             CompletableFuture<Void> response = links.propose(three.follower(), batch(1, "/w"));

@@ -55,7 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("long")
 class JetcdIT {
-    private static final long TTL_SECONDS = 2;
+    /** jetcd renews on a half-second timer, which leaves a shorter lease no time for a stall. */
+    private static final long TTL_SECONDS = 4;
 
     @TempDir
     private static Path temporary;

@@ -232,7 +232,8 @@ public final class ChangingCluster implements AutoCloseable {
         }
     }
 
-    private static boolean isHealthy(V2Client client) throws InterruptedException {
+    /** False also while the member is not listening yet. */
+    static boolean isHealthy(V2Client client) throws InterruptedException {
         try {
             return client.health().value() == Health.HEALTHY;
         } catch (EtcdException e) {

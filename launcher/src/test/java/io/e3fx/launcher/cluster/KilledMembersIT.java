@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -74,9 +73,7 @@ class KilledMembersIT {
             for (MemberLayout member : cluster.layout().members()) {
                 try (V2Client client = new V2Client(List.of(member.endpoint()))) {
                     ClusterFixture.await(
-                            member.name() + " is healthy",
-                            TIMEOUT,
-                            () -> client.health().value() == Health.HEALTHY);
+                            member.name() + " is healthy", TIMEOUT, () -> ChangingCluster.isHealthy(client));
                     for (String key : acknowledged) {
                         assertThat(client.get(key, ReadOption.QUORUM).value().value())
                                 .as(key)

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +82,13 @@ class LocalClusterIT {
         ClusterFixture.await(
                 "a leader",
                 TIMEOUT,
-                () -> events(ClusterEvent.LeaderKnown.class).size() == 1);
+                () -> !events(ClusterEvent.LeaderKnown.class).isEmpty());
+        // A stall may cause another election, but each leader is reported once.
+        assertThat(events(ClusterEvent.LeaderKnown.class).stream().gather(Gatherers.windowSliding(2)))
+                .allSatisfy(successive -> assertThat(successive).doesNotHaveDuplicates());
+        assertThat(events)
+                .filteredOn(event -> !(event instanceof ClusterEvent.LeaderKnown))
+                .doesNotHaveDuplicates();
         for (MemberLayout member : cluster.layout().members()) {
             String name = member.name();
             List<ClusterEvent> start = List.of(
@@ -89,7 +96,7 @@ class LocalClusterIT {
                     new ClusterEvent.ProcessStarted(name, pid(name)),
                     new ClusterEvent.Listening(name, member.endpoint()),
                     new ClusterEvent.Ready(name, member.endpoint()));
-            assertThat(events).containsSubsequence(start).doesNotHaveDuplicates();
+            assertThat(events).containsSubsequence(start);
         }
     }
 

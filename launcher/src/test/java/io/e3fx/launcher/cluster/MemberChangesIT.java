@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -78,7 +79,7 @@ class MemberChangesIT {
         String id = id("etcd2");
         ClusterRecord.Entry wiping = beginning("etcd2", new Unfinished.Wiping(id));
         try (V2Client client = new V2Client(List.of(cluster.layout().endpoints().getFirst()))) {
-            client.membership().remove(id);
+            ClusterFixture.await("the removal is accepted", TIMEOUT, () -> isRemoved(client, id));
         }
         restartWith(wiping);
         assertSettled("etcd1", "etcd2", "etcd3");
@@ -112,6 +113,17 @@ class MemberChangesIT {
         assertSettled("etcd1", "etcd2", "etcd3");
         write("etcd3", "still");
         assertThat(read("etcd3")).isEqualTo("still");
+    }
+
+    /** A member rejects the removal until its peers have been connected for 5 s. */
+    private static boolean isRemoved(V2Client client, String id) throws InterruptedException, EtcdException {
+        try {
+            client.membership().remove(id);
+            return true;
+        } catch (EtcdException e) {
+            return client.members().value().stream()
+                    .noneMatch(member -> member.id().equals(id));
+        }
     }
 
     private void restartWith(Entry entry) throws Exception {

@@ -10,6 +10,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -111,9 +112,13 @@ class RecordedDataIT {
 
     private static void assertIntact(MemberLayout member, String tree) throws Exception {
         try (V2Client client = new V2Client(List.of(member.endpoint()), ROOT)) {
+            // The leader deletes overdue keys on a timer.
+            ClusterFixture.await(
+                    "/app/soon has expired",
+                    TIMEOUT,
+                    () -> get(client, "/app/soon").contains("\"errorCode\":100"));
             assertThat(get(client, "/")).isEqualTo(tree);
             assertThat(get(client, "/app/_hidden")).contains("\"value\":\"unseen\"");
-            assertThat(get(client, "/app/soon")).contains("\"errorCode\":100");
             assertThat(client.auth().users().value()).extracting(User::name).containsExactly("ann", "root");
         }
     }

@@ -31,6 +31,7 @@ final class GatewayPlayer {
     private final Map<String, String> cluster = new HashMap<>();
     private final Map<String, Stream> streams = new HashMap<>();
     private final Set<String> leases = new LinkedHashSet<>();
+    private final ReplayPace pace = new ReplayPace(System::nanoTime);
     private Placeholders names;
 
     /** A call whose responses are read in the background. */
@@ -58,6 +59,12 @@ final class GatewayPlayer {
 
     /** Replays a recording and returns a description of each difference. An empty list means success. */
     List<String> play(JsonValue recording) throws InterruptedException {
+        boolean isTimed = recording.list("tags").contains(new JsonValue.Text("slow"))
+                || recording.toString().contains("<ttl:");
+        return isTimed ? pace.playOnSchedule(() -> playOnce(recording)) : playOnce(recording);
+    }
+
+    private List<String> playOnce(JsonValue recording) throws InterruptedException {
         String name = recording.text("name", "");
         names = new Placeholders(recording.text("prefix", name), cluster, slow);
         CRC32 number = new CRC32();
@@ -88,7 +95,7 @@ final class GatewayPlayer {
 
     private List<String> run(JsonValue step) throws InterruptedException {
         if (step.field("sleep").isPresent()) {
-            Thread.sleep(seconds(step.text("sleep", "")));
+            pace.sleep(seconds(step.text("sleep", "")));
         } else if (step.field("rebase").isPresent()) {
             rebase();
         } else if (step.field("close").isPresent()) {
@@ -98,6 +105,8 @@ final class GatewayPlayer {
             BackgroundRequest background = new BackgroundRequest(member, call(step), names);
             streams.put(step.text("id", ""), new Stream(step.text("call", ""), member, background));
             background.awaitLine(slower(seconds(step.text("quiet", "3"))));
+        } else if (step.field("await").isPresent()) {
+            return pace.await(() -> retryUntilMatch(step));
         } else {
             return retryUntilMatch(step);
         }
@@ -120,7 +129,7 @@ final class GatewayPlayer {
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
             }
-            Thread.sleep(PAUSE);
+            pace.sleep(PAUSE);
         }
     }
 

@@ -41,6 +41,7 @@ final class RecordingPlayer {
     private final double slow;
     private final Map<String, String> cluster = new LinkedHashMap<>();
     private final Map<String, BackgroundRequest> backgrounds = new HashMap<>();
+    private final ReplayPace pace = new ReplayPace(System::nanoTime);
     private Placeholders names;
 
     /**
@@ -57,6 +58,8 @@ final class RecordingPlayer {
     }
 
     private void discoverMembers() {
+        // The list is read locally, and must include the client URLs that the other members have just published.
+        exchange(bases.getFirst(), get("/v2/keys/?quorum=true"));
         ReplayedResponse response = exchange(bases.getFirst(), get("/v2/members"));
         if (!(response instanceof ReplayedResponse.Whole members)) {
             throw new IllegalStateException("no members: " + response);
@@ -82,6 +85,12 @@ final class RecordingPlayer {
 
     /** Replays a recording and returns a description of each difference. An empty list means success. */
     List<String> play(Recording recording) throws InterruptedException {
+        boolean isTimed = recording.tags().contains("slow")
+                || recording.steps().toString().contains("<ttl:");
+        return isTimed ? pace.playOnSchedule(() -> playOnce(recording)) : playOnce(recording);
+    }
+
+    private List<String> playOnce(Recording recording) throws InterruptedException {
         names = new Placeholders(recording.name(), cluster, slow);
         List<String> problems = new ArrayList<>();
         clean(recording);
@@ -121,9 +130,9 @@ final class RecordingPlayer {
             when exchange.background().isPresent() ->
                 begin(exchange, exchange.background().get());
             case Exchange exchange -> retryUntilMatch(exchange);
-            case Await await -> collect(await);
+            case Await await -> pace.await(() -> collect(await));
             case Sleep(Duration time) -> {
-                Thread.sleep(time);
+                pace.sleep(time);
                 yield List.of();
             }
             case Rebase(Map<String, String> headers) -> {
@@ -165,7 +174,7 @@ final class RecordingPlayer {
             if (problems.isEmpty() || System.nanoTime() >= end) {
                 return problems;
             }
-            Thread.sleep(PAUSE);
+            pace.sleep(PAUSE);
         }
     }
 

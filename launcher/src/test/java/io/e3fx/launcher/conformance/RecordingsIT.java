@@ -54,7 +54,8 @@ class RecordingsIT {
     }
 
     private MemberProcesses start(int size) throws Exception {
-        clusters.add(MemberProcesses.start(folder.resolve("size-" + size), size));
+        // The routes and recordings assume one leader throughout, so a stall must not cause an election.
+        clusters.add(MemberProcesses.start(folder.resolve("size-" + size), size, "--election-timeout=10000"));
         return clusters.getLast();
     }
 

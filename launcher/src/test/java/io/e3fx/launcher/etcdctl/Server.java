@@ -9,6 +9,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -174,14 +175,21 @@ final class Server implements AutoCloseable {
         member.relay().close();
     }
 
-    /** Waits until the members that are up agree whether there is a leader. */
+    /** Waits until the members that are up know a leader that is up, or until they know none. */
     void awaitLeader(boolean isThere) throws Exception {
         for (V2Client member : membersUp()) {
             ClusterFixture.await(
                     isThere ? "a leader" : "no leader",
                     ClusterFixture.TIMEOUT,
-                    () -> member.leader().value().isPresent() == isThere);
+                    () -> member.leader()
+                            .value()
+                            .map(leader -> isThere && isUp(leader))
+                            .orElse(!isThere));
         }
+    }
+
+    private boolean isUp(Member member) {
+        return members.get(member.name().replace("member", "")).process().isAlive();
     }
 
     private boolean isSettled() throws EtcdException, InterruptedException {
@@ -205,16 +213,20 @@ final class Server implements AutoCloseable {
         return up;
     }
 
-    /** Waits until a member can be added, which requires that all members have been connected for 5 s. */
+    /** Waits until each member accepts an addition, which requires that its own peers have been connected for 5 s. */
     void awaitChangesAccepted() throws Exception {
-        ClusterFixture.await("membership changes are accepted", ClusterFixture.TIMEOUT, this::isChangeAccepted);
+        for (V2Client member : membersUp()) {
+            List<URI> spare = List.of(URI.create("http://127.0.0.1:" + FreePorts.next()));
+            ClusterFixture.await(
+                    "membership changes are accepted", ClusterFixture.TIMEOUT, () -> isChangeAccepted(member, spare));
+            settle();
+        }
     }
 
-    private boolean isChangeAccepted() throws InterruptedException {
+    private static boolean isChangeAccepted(V2Client member, List<URI> spare) throws InterruptedException {
         try {
-            List<URI> spare = List.of(URI.create("http://127.0.0.1:9"));
-            String added = client.membership().add(spare).value().id();
-            client.membership().remove(added);
+            String added = member.membership().add(spare).value().id();
+            member.membership().remove(added);
             return true;
         } catch (EtcdException e) {
             return false;

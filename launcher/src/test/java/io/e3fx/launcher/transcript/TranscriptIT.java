@@ -80,6 +80,12 @@ class TranscriptIT {
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
             cluster.start();
             cluster.awaitReady(ClusterFixture.TIMEOUT);
+            // Setting the cluster version takes an index too.
+            Line version = new Line(WRITER, "GET", "/version", "", "");
+            ClusterFixture.await(
+                    "the cluster version",
+                    ClusterFixture.TIMEOUT,
+                    () -> !send(cluster, version).contains("not_decided"));
             String first = send(cluster, LINES.getFirst());
             long offset = firstIndexIn(first) - FIRST_INDEX;
             assertThat(first).isEqualTo(shifted(LINES.getFirst().response(), offset));

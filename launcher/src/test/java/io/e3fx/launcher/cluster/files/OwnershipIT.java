@@ -129,7 +129,9 @@ class OwnershipIT {
 
             cluster.commandReceiver().executeCommand(new ClusterCommand.Resume("etcd1"));
             cluster.awaitReady(TIMEOUT);
-            assertThat(client.get("/").value().isDirectory()).isTrue();
+            try (V2Client patient = new V2Client(List.of(member.endpoint()))) {
+                assertThat(patient.get("/").value().isDirectory()).isTrue();
+            }
 
             cluster.commandReceiver().executeCommand(new ClusterCommand.Pause("etcd1"));
             cluster.commandReceiver().executeCommand(new ClusterCommand.Stop("etcd1"));

@@ -1,0 +1,58 @@
+package io.e3fx.launcher.conformance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Measures how far a replay falls behind its recording. TTLs run in real time, so after a stall even etcd would respond
+ * differently. Confined to one thread.
+ */
+final class ReplayPace {
+
+    /** Case ttl-renewed-survives has the least time to spare: 0.6 s. */
+    private static final Duration MAX_LAG = Duration.ofMillis(500);
+
+    private static final int MAX_REPLAYS = 3;
+
+    private final LongSupplier nanoTime;
+    private long waitedNanos;
+
+    /** Steps of a recording, which return their differences. */
+    @FunctionalInterface
+    interface Steps {
+        List<String> play() throws InterruptedException;
+    }
+
+    ReplayPace(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Plays a recording that depends on TTLs. Starts over only if the replay both differs and fell behind. */
+    List<String> playOnSchedule(Steps recording) throws InterruptedException {
+        for (int replay = 1; ; replay++) {
+            waitedNanos = 0;
+            long startNanos = nanoTime.getAsLong();
+            List<String> differences = recording.play();
+            Duration lag = Duration.ofNanos(nanoTime.getAsLong() - startNanos - waitedNanos);
+            if (differences.isEmpty() || lag.compareTo(MAX_LAG) <= 0 || replay == MAX_REPLAYS) {
+                return differences;
+            }
+            System.out.println("discarded a replay that fell " + lag.toMillis() + " ms behind: " + differences);
+        }
+    }
+
+    /** Only oversleeping counts as lag. */
+    void sleep(Duration time) throws InterruptedException {
+        waitedNanos += time.toNanos();
+        Thread.sleep(time);
+    }
+
+    /** Waiting for events does not count as lag. */
+    List<String> await(Steps step) throws InterruptedException {
+        long startNanos = nanoTime.getAsLong();
+        List<String> differences = step.play();
+        waitedNanos += nanoTime.getAsLong() - startNanos;
+        return differences;
+    }
+}

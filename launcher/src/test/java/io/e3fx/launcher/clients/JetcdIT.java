@@ -211,21 +211,26 @@ class JetcdIT {
 
     @Test
     void leaseLivesWhileRenewedAndDeletesKeysOnExpiry() throws Exception {
-        long lease = grant(client, TTL_SECONDS);
         ByteSequence key = bytes("leased");
-        done(client.getKVClient()
-                .put(key, bytes("1"), PutOption.builder().withLeaseId(lease).build()));
+        long revision = done(client.getKVClient().get(key)).getHeader().getRevision();
         CompletableFuture<Long> end = new CompletableFuture<>();
         client.getWatchClient()
                 .watch(
                         key,
-                        WatchOption.builder().withNoPut(true).build(),
+                        WatchOption.builder()
+                                .withNoPut(true)
+                                .withRevision(revision + 1)
+                                .build(),
                         response -> response.getEvents().forEach(_ -> end.complete(System.nanoTime())));
         Queue<Long> renewals = new ConcurrentLinkedQueue<>();
+        // The TTL runs from the grant, so nothing slow may come between it and the first renewal.
+        long lease = grant(client, TTL_SECONDS);
         try (CloseableClient _ = client.getLeaseClient()
                 .keepAlive(
                         lease,
                         Observers.observer((LeaseKeepAliveResponse response) -> renewals.add(response.getTTL())))) {
+            done(client.getKVClient()
+                    .put(key, bytes("1"), PutOption.builder().withLeaseId(lease).build()));
             // jetcd renews the lease three times per TTL.
             await("the lease is renewed", TIMEOUT, () -> renewals.size() > 4);
             assertThat(renewals).containsOnly(TTL_SECONDS);

@@ -51,7 +51,7 @@ class ArchitectureTest {
             keys.drafts: session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.value v2
             keys.events: keys.tree keys.undo page session.. ui ui.diff
-            keys.history: format keys.browser keys.operations keys.tree page session.. ui ui.diff ui.value
+            keys.history: format keys.operations keys.tree page session.. ui ui.diff
             keys.importexport: format keys.operations keys.tree keys.undo page session.. ui ui.diff
             keys.operations: copyas keys.browser keys.editor keys.tree keys.undo page session.. ui v2
             keys.search: format keys.operations keys.tree page session.. ui ui.text

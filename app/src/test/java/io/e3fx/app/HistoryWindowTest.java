@@ -3,21 +3,27 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.messages.RangeRequest;
+import io.e3fx.messages.WatchRequest;
 import io.e3fx.testkit.Hold;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Slider;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
@@ -27,45 +33,119 @@ import org.junit.jupiter.api.Test;
 class HistoryWindowTest extends KitWindow {
 
     @Test
-    void browsesAnEarlierRevisionReadOnly() {
+    void showsAnEarlierRevisionReadOnly() {
         long lease = cluster.grantLease(Duration.ofMinutes(10));
         cluster.put("/app/a", "first", lease);
         put("/app/a", "second");
-        put("/app/later", "new");
+        put("/app/later/b", "new");
         connect();
         driver.reveal("/app/a");
         run(AppCommand.BROWSE_REVISION);
-        driver.expect("the current revision", () -> driver.shows("Not live: revision 4") && value().equals("second"));
-        assertThat(driver.shows("Version 2")).isTrue();
-
+        driver.expect("the current revision", () -> isAt(4) && driver.value().equals("second"));
         driver.click("#revision-previous");
-        driver.expect(
-                "the previous revision", () -> driver.shows("Not live: revision 3") && rows().contains("a second"));
-        assertThat(FxExtension.onFx(this::rows)).doesNotContain("later");
-
-        openRevision("2");
-        driver.expect("the first version", () -> value().equals("first") && rows().contains("a first"));
-        assertThat(driver.shows("Version 1") && driver.shows("Lease " + Lease.name(lease)))
-                .isTrue();
-        assertThat(driver.count("#revision-tree .ttl")).isZero();
+        driver.expect("before the key's change", () -> isAt(2) && driver.value().equals("first"));
+        driver.expect("the marks", () -> rows().contains("a first changed since") && rows().contains("later +1"));
+        assertThat(driver.shows(Lease.name(lease))).isTrue();
+        assertThat(driver.count("#key-tree .ttl")).isZero();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
-        driver.click("#past-copy-value");
+        run(AppCommand.COPY_VALUE);
         driver.expect(
                 "the copy", () -> "first".equals(Clipboard.getSystemClipboard().getString()));
 
-        driver.click(".past-value #value");
+        driver.click("#value");
         driver.type("x");
         driver.press(KeyCode.SHORTCUT, KeyCode.S);
-        driver.click("#revision-tree .key-cell:selected");
+        driver.click("#key-tree .key-cell:selected");
         driver.press(KeyCode.DELETE);
-        assertThat(FxExtension.onFx(this::value)).isEqualTo("first");
-        assertThat(Screenshots.windows()).hasSize(2);
+        assertThat(Screenshots.windows()).hasSize(1);
+        assertThat(cluster.revision()).isEqualTo(4);
 
+        cluster.deletePrefix("/app/");
+        driver.expect(
+                "only the marks change",
+                () -> rows().contains("a first deleted since")
+                        && !rows().contains("later")
+                        && driver.value().equals("first"));
+        driver.click("#revision-next");
+        driver.expect("the key's next change", () -> isAt(3) && driver.value().equals("second"));
         openRevision("soon");
-        driver.expect("the hint", () -> driver.showsPartly("Enter a whole number"));
-        openRevision("5");
-        driver.expect("nothing was written", () -> driver.shows("The current revision is 4."));
-        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.expect("the hint", () -> driver.showsPartly("Enter a revision"));
+        openRevision("6");
+        driver.expect(
+                "the newest",
+                () -> driver.showsPartly("the newest is 5.") && driver.shows("No such key at this revision"));
+        assertThat(FxExtension.onFx(() -> driver.isUsable("#revision-restore"))).isFalse();
+        openRevision("-3");
+        driver.expect(
+                "the same selection and expansion",
+                () -> rows().contains("a first") && driver.value().equals("first"));
+    }
+
+    @Test
+    void keepsDraftAndNoticesItsConflict() {
+        put("/a", "first");
+        put("/a", "second");
+        connect();
+        driver.reveal("/a");
+        driver.click("#edit");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("mine");
+        run(AppCommand.BROWSE_REVISION);
+        openRevision("2");
+        put("/a", "theirs");
+        driver.expect("the old value", () -> driver.value().equals("first"));
+        driver.press(KeyCode.ESCAPE);
+        driver.expect(
+                "the draft",
+                () -> driver.workspace().editor().stateProperty().get().typed().equals(Optional.of(Bytes.of("mine")))
+                        && driver.shows("Modified by another client at revision 4"));
+    }
+
+    @Test
+    void restoresPrefixDeletedLongAgoByKeyboard() {
+        long lease = cluster.grantLease(Duration.ofMinutes(10));
+        fill("/jobs/", 0, 12, "job");
+        cluster.put("/jobs/leased", "l", lease);
+        cluster.deletePrefix("/jobs/");
+        IntStream.range(0, 1000).forEach(_ -> put("/busy", ""));
+        put("/jobs/new", "kept");
+        connect();
+        driver.reveal("/jobs");
+        driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
+        driver.expect("the bar", () -> driver.hasFocus("#revision"));
+        driver.press(KeyCode.SHIFT, KeyCode.F7);
+        driver.expect("before the addition", () -> isAt(1004));
+        driver.press(KeyCode.SHIFT, KeyCode.F7);
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("before the deletion", () -> isAt(3) && rows().contains("jobs +1 \u221213"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.R);
+        driver.expect("the preview", () -> driver.shows("Restore 13 keys"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.ENTER);
+        driver.expect(
+                "the present", () -> !driver.workspace().cluster().source().isPast());
+        assertThat(count("/jobs/")).isEqualTo(14);
+    }
+
+    @Test
+    void readsOnlyTheRevisionAtWhichTheSliderRests() {
+        IntStream.range(0, 20).forEach(i -> put("/d/a", "v" + i));
+        connect();
+        driver.reveal("/d/a");
+        run(AppCommand.BROWSE_REVISION);
+        driver.expect("the bar", () -> isAt(21));
+        driver.advance(Duration.ofSeconds(1));
+        cluster.traffic().takeRequests();
+        Slider slider = driver.robot().lookup("#revision-slider").queryAs(Slider.class);
+        for (int i = 0; i < 10; i++) {
+            driver.robot().interact(slider::decrement);
+            driver.advance(Duration.ofMillis(50));
+        }
+        driver.expect("the last position", () -> isAt(11) && driver.value().equals("v9"));
+        assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
+                .noneMatch(message -> message instanceof WatchRequest
+                        || (message instanceof RangeRequest range
+                                && range.getRevision() > 11
+                                && range.getRevision() < 21));
     }
 
     @Test
@@ -74,20 +154,19 @@ class HistoryWindowTest extends KitWindow {
         fill("/big/", 0, 120, "new");
         put("/big/00000", "newest");
         connect();
-        driver.reveal("/big");
+        driver.reveal("/big/00000");
         run(AppCommand.BROWSE_REVISION);
-        driver.expect("the current revision", () -> driver.shows("Not live: revision 4"));
         openRevision("2");
-        driver.expect("the previews", () -> rows().contains("00003 old3"));
-        assertThat(FxExtension.onFx(this::rows)).doesNotContain("new");
-
+        driver.expect("the previews", () -> rows().contains("00003 old3") && !rows().contains("new"));
         cluster.compact(3);
-        driver.click("#revision-tree .key-cell:selected");
-        driver.press(KeyCode.END);
-        driver.expect("the message", () -> driver.shows("Revision 2 has been compacted"));
-        assertThat(driver.count("#revision-tree")).isZero();
-        driver.click("#revision-open");
-        driver.expect("the oldest", () -> driver.shows("Not live: revision 3") && value().equals("new119"));
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect(
+                "the message",
+                () -> driver.showsPartly("Revision 2 has been compacted") && !driver.isUsable("#revision-restore"));
+        driver.click("#revision-oldest");
+        driver.expect("the oldest", () -> isAt(3) && driver.value().equals("new0"));
+        openRevision("2");
+        driver.expect("the nearest", () -> isAt(3) && driver.showsPartly("Revision 2 has been compacted"));
     }
 
     @Test
@@ -101,13 +180,10 @@ class HistoryWindowTest extends KitWindow {
         driver.expect("the key", () -> driver.value().equals("second"));
         run(AppCommand.HISTORY);
         driver.click("#history-browse");
-        driver.expect("the version", () -> driver.shows("Not live: revision 2") && value().equals("first"));
-        closeDialog();
-        closeDialog();
-
-        run(AppCommand.DELETED);
+        driver.expect("the version", () -> isAt(2) && driver.value().equals("first"));
+        driver.click("#revision-deleted");
         driver.click("#deleted-browse");
-        driver.expect("the tree", () -> driver.shows("Not live: revision 4") && rows().contains("gone last value"));
+        driver.expect("the tree", () -> isAt(4) && rows().contains("gone last value deleted since"));
     }
 
     @Test
@@ -118,13 +194,13 @@ class HistoryWindowTest extends KitWindow {
         cluster.deletePrefix("/app/");
         connect();
         run(AppCommand.DELETED);
-        driver.expect("the newest", () -> driver.shows("Revision 5: 1 key\n/app/a") && value().equals("1"));
+        driver.expect("the newest", () -> driver.shows("Revision 5: 1 key\n/app/a"));
         assertThat(driver.shows("Revision 4: 12 keys\n/jobs/000\u2026")).isTrue();
         driver.click("#deleted-filter");
         driver.type("0001");
         driver.expect("the matches", () -> driver.showsPartly("Revision 4: 3 of 12 keys"));
         driver.robot().clickOn(driver.label("/jobs/00011"));
-        driver.expect("the preview", () -> value().equals("job11") && driver.shows("Restore all 3 listed keys"));
+        driver.expect("the selection", () -> driver.shows("Restore all 3 listed keys"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("one key", () -> driver.isInTree("/jobs"));
@@ -148,7 +224,7 @@ class HistoryWindowTest extends KitWindow {
         cluster.deletePrefix("/old/");
         connect();
         run(AppCommand.DELETED);
-        driver.expect("the preview", () -> value().equals("1"));
+        driver.expect("the deletion", () -> driver.shows("Restore 1 key"));
         cluster.compact(3);
         driver.click("#dialog-action");
         driver.expect("the reason", () -> driver.showsPartly("Nothing was restored. The revision has been compacted"));
@@ -165,11 +241,11 @@ class HistoryWindowTest extends KitWindow {
         cluster.enableAuth();
         open(access(ApiVersion.V3).as(ann, accounts));
         run(AppCommand.DELETED);
-        driver.expect("her key", () -> driver.shows("Revision 4: 1 key\n/app/mine/a") && value().equals("mine"));
+        driver.expect("her key", () -> driver.shows("Revision 4: 1 key\n/app/mine/a"));
         driver.click("#deleted-browse");
         driver.expect("her tree", () -> rows().contains("a mine"));
         assertThat(FxExtension.onFx(this::rows)).doesNotContain("secret");
-        closeDialog();
+        driver.click("#revision-restore");
         driver.click("#dialog-action");
         driver.expect("the restored key", () -> driver.value().equals("mine"));
     }
@@ -222,17 +298,22 @@ class HistoryWindowTest extends KitWindow {
         driver.expect("nothing", () -> driver.showsPartly("No deleted keys were found. Only revisions 4 to 10,003"));
         assertThat(FxExtension.onFx(() -> driver.isUsable("#dialog-action"))).isFalse();
         driver.click("#past-further");
-        driver.expect("the deletion", () -> driver.shows("Revision 3: 1 key\n/old/a") && value().equals("1"));
+        driver.expect("the deletion", () -> driver.shows("Revision 3: 1 key\n/old/a"));
         assertThat(driver.count("#past-further")).isZero();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#deleted-browse");
+        driver.expect("no marks", () -> driver.value().equals("1") && driver.showsPartly("are not marked"));
+        driver.click("#revision-further");
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("the marks", () -> rows().contains("a 1 deleted since"));
     }
 
     private void run(AppCommand command) {
         driver.robot().interact(() -> driver.workspace().run(command));
     }
 
-    private void closeDialog() {
-        driver.robot().interact(() -> Screenshots.windows().getLast().hide());
+    private boolean isAt(long revision) {
+        return driver.workspace().cluster().source() instanceof KeySource.Past past && past.revision() == revision;
     }
 
     private void openRevision(String typed) {
@@ -242,21 +323,15 @@ class HistoryWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
     }
 
-    /** The value in the topmost dialog; empty while it shows none. */
-    private String value() {
-        return Screenshots.windows().getLast().getScene().getRoot().lookup(".past-value .value-pane")
-                                instanceof ValuePane pane
-                        && pane.getParent().isVisible()
-                ? pane.valueProperty().get().text()
-                : "";
-    }
-
-    /** The names and previews in the tree of the earlier revision. */
+    /** The names, previews and marks in the tree. */
     private String rows() {
-        return driver.robot().lookup("#revision-tree .key-cell").queryAll().stream()
+        return driver.robot().lookup("#key-tree .key-cell").queryAll().stream()
                 .filter(Node::isVisible)
-                .map(cell -> ((Label) cell.lookup(".key-name")).getText() + " "
-                        + ((Label) cell.lookup(".key-preview")).getText())
+                .map(cell -> Stream.of(".key-name", ".key-preview", ".change-mark")
+                        .map(part ->
+                                cell.lookup(part) instanceof Label label && label.isVisible() ? label.getText() : "")
+                        .filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining(" ")))
                 .collect(Collectors.joining("\n"));
     }
 

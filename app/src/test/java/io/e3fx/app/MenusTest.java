@@ -30,12 +30,12 @@ class MenusTest extends KitWindow {
         cluster.delete("/app/gone");
         connect();
         driver.reveal("/app/a");
-        for (AppCommand command : List.of(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION)) {
+        for (AppCommand command : List.of(AppCommand.HISTORY, AppCommand.DELETED)) {
             for (int stop = 0, stops = 1; stop < stops; stop++) {
                 driver.choose(command);
                 driver.expect(
                         "the content",
-                        () -> Stream.of("#history-browse", "#deleted-keys .list-cell:filled", "#revision-tree")
+                        () -> Stream.of("#history-browse", "#deleted-keys .list-cell:filled")
                                 .anyMatch(driver::isUsable));
                 Stage dialog = Screenshots.windows().getLast();
                 List<Node> controls = FxExtension.onFx(() -> dialog.getScene().getRoot().lookupAll("*").stream()

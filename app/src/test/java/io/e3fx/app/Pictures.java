@@ -353,7 +353,11 @@ class Pictures {
         show("/sessions/worker-2");
         dialog("history", AppCommand.HISTORY);
         dialog("deleted", AppCommand.DELETED);
-        dialog("revision", AppCommand.BROWSE_REVISION);
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.await("time travel", () -> driver.isUsable("#revision-restore"));
+        picture("revision");
+        fire("#revision-leave");
+        driver.await("the lease", () -> driver.isUsable("#lease"));
         driver.click("#lease");
         driver.await("its key", () -> driver.isUsable("#leases-revoke"));
         fire("#leases-keep");

@@ -58,7 +58,7 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand CONNECT = new AppCommand("connect", Icon.CONNECT, "Shortcut+O", Place.WINDOW);
     public static final AppCommand OPEN_SNAPSHOT =
             new AppCommand("openSnapshot", Icon.DIRECTORY_OPEN, "Shortcut+Shift+O", Place.WINDOW);
-    public static final AppCommand RESTORE_KEYS = new AppCommand("restoreKeys", Icon.HISTORY, Place.PAGE);
+    public static final AppCommand RESTORE_KEYS = new AppCommand("restoreKeys", Icon.REVERT, "Shortcut+R", Place.PAGE);
     public static final AppCommand LOCAL_COPY = new AppCommand("localCopy", Icon.START, Place.PAGE);
     public static final AppCommand CLOSE_TAB = new AppCommand("closeTab", Icon.CLOSE, "Shortcut+W", Place.PAGE);
     public static final AppCommand OPEN_IN_TAB = new AppCommand("openInTab", Place.PAGE);
@@ -130,7 +130,11 @@ public record AppCommand(String name, Optional<Icon> icon, Optional<String> shor
     public static final AppCommand WRITE = new AppCommand("write", Icon.TERMINAL, Place.PAGE);
     public static final AppCommand HISTORY = new AppCommand("history", Icon.HISTORY, Place.PAGE);
     public static final AppCommand DELETED = new AppCommand("deleted", Place.PAGE);
-    public static final AppCommand BROWSE_REVISION = new AppCommand("browseRevision", Place.PAGE);
+    public static final AppCommand BROWSE_REVISION =
+            new AppCommand("browseRevision", Icon.HISTORY, "Shortcut+Shift+H", Place.PAGE).asToggle();
+    public static final AppCommand PREVIOUS_CHANGE =
+            new AppCommand("previousChange", Icon.CHEVRON_LEFT, "Shift+F7", Place.PAGE);
+    public static final AppCommand NEXT_CHANGE = new AppCommand("nextChange", Icon.CHEVRON_RIGHT, "F7", Place.PAGE);
     public static final AppCommand DELETE = new AppCommand("delete", Icon.DELETE, Place.PAGE);
     public static final AppCommand PALETTE = new AppCommand("palette", Icon.SEARCH, "Shortcut+Shift+P", Place.WINDOW);
     public static final AppCommand SHORTCUTS = new AppCommand("shortcuts", Icon.BOOK, "F1", Place.WINDOW);

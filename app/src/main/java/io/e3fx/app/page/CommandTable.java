@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -18,6 +19,7 @@ public final class CommandTable {
     private final Map<AppCommand, Runnable> actions = new HashMap<>();
     private final Map<AppCommand, BooleanProperty> checked = new HashMap<>();
     private final Map<AppCommand, BooleanProperty> enabled = new HashMap<>();
+    private final Map<AppCommand, BooleanExpression> conditions = new HashMap<>();
     private final List<Supplier<List<PaletteAction>>> offers = new ArrayList<>();
     private Predicate<AppCommand> isPermitted = _ -> true;
 
@@ -65,9 +67,11 @@ public final class CommandTable {
         return on(command, action);
     }
 
-    /** Disables a command while the condition is false. */
+    /** Disables a command while this condition or an earlier one is false. */
     public CommandTable enableWhen(AppCommand command, ObservableValue<Boolean> condition) {
-        state(enabled, command, true).bind(condition);
+        state(enabled, command, true)
+                .bind(conditions.merge(
+                        command, BooleanExpression.booleanExpression(condition), BooleanExpression::and));
         return this;
     }
 

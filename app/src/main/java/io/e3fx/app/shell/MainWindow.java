@@ -340,7 +340,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             case 0 -> warn(page.texts().get("copyToCluster.none"));
             case 1 -> shown.accept(others.getFirst());
             default ->
-                new OtherClusterDialog(stage, others, other -> title(other.cluster()), context.texts(), shown).show();
+                new OtherClusterDialog(stage, others, other -> title(other.cluster()), page.texts(), shown).show();
         }
     }
 

@@ -151,7 +151,7 @@ final class MenuModel {
                 "file",
                 items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
                 items(Place.KEYS),
-                items(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY),
+                items(AppCommand.LOCAL_COPY),
                 items(AppCommand.CONNECT, AppCommand.OPEN_SNAPSHOT, AppCommand.CLOSE_TAB),
                 items(AppCommand.PREFERENCES, AppCommand.QUIT));
     }
@@ -240,7 +240,14 @@ final class MenuModel {
                         AppCommand.COPY_TO_OTHER_API,
                         AppCommand.COPY_TO_CLUSTER));
         Menu history = menu(
-                "past", items(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION), items(Place.PAST));
+                "past",
+                items(AppCommand.HISTORY, AppCommand.DELETED),
+                items(
+                        AppCommand.BROWSE_REVISION,
+                        AppCommand.PREVIOUS_CHANGE,
+                        AppCommand.NEXT_CHANGE,
+                        AppCommand.RESTORE_KEYS),
+                items(Place.PAST));
         return menu(
                 "keyMenu",
                 List.of(item(AppCommand.EDIT), item(AppCommand.SAVE), item(AppCommand.REVERT), value),

@@ -129,6 +129,13 @@ class WorkspaceTest {
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         // These exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
+        // v2 has no history; see HistoryWindowTest.
+        needed.removeAll(Set.of(
+                AppCommand.HISTORY,
+                AppCommand.DELETED,
+                AppCommand.BROWSE_REVISION,
+                AppCommand.PREVIOUS_CHANGE,
+                AppCommand.NEXT_CHANGE));
         assertThat(workspace.offeredProperty().getValue()).containsExactlyInAnyOrderElementsOf(needed);
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.app.keys.tree.ChangeMarks;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -27,6 +28,7 @@ final class ChildRow extends ColumnsLine {
     private final Label modified = label(Column.MODIFIED);
     private final Node key = Icon.KEY.view();
     private final Node directory = Icon.DIRECTORY.view();
+    private final ChangeMark mark;
     private Optional<TreeEntry> shown = Optional.empty();
     private int index;
     private boolean isSelected;
@@ -35,10 +37,11 @@ final class ChildRow extends ColumnsLine {
         super("child-row");
         this.texts = texts;
         this.clock = clock;
+        mark = new ChangeMark(texts);
         setAccessibleRole(AccessibleRole.LIST_ITEM);
     }
 
-    void show(TreeEntry entry, int newIndex, boolean isNowSelected) {
+    void show(TreeEntry entry, ChangeMarks marks, int newIndex, boolean isNowSelected) {
         shown = Optional.of(entry);
         index = newIndex;
         isSelected = isNowSelected;
@@ -50,11 +53,13 @@ final class ChildRow extends ColumnsLine {
         ttl.setText(time.orElse(entry.hasUnknownTtl() ? texts.get("details.lease") : ""));
         modified.setText(entry.hasIndexes() ? Texts.number(entry.modRevision()) : "");
         setAccessibleText(texts.get(
-                "directory.row.accessible",
-                texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
-                entry.name(),
-                entry.valuePreview(),
-                KeyCell.accessibleTtl(texts, entry, time.orElse(""))));
+                        "directory.row.accessible",
+                        texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
+                        entry.name(),
+                        entry.valuePreview(),
+                        KeyCell.accessibleTtl(texts, entry, time.orElse("")))
+                + mark.show(marks.of(entry.key(), entry.isDirectory()), entry.isDirectory()));
+        value().setGraphic(mark.isVisible() ? mark : null);
     }
 
     Optional<TreeEntry> entry() {

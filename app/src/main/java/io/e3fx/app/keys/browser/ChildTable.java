@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.browser;
 
+import io.e3fx.app.keys.tree.ChangeMarks;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.LineFlow;
@@ -22,6 +23,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
     private final InstantSource clock;
     private final Consumer<Key> open;
     private final UnaryOperator<TreeEntry> complete;
+    private ChangeMarks marks = new ChangeMarks(0);
     private Children children = Children.none();
     private Optional<Key> selected = Optional.empty();
     private ColumnWidths columns = ColumnWidths.defaults();
@@ -60,6 +62,10 @@ public final class ChildTable extends LineFlow<ChildRow> {
         }
     }
 
+    void setMarks(ChangeMarks next) {
+        marks = next;
+    }
+
     @Override
     protected int lineCount() {
         return children.size();
@@ -74,7 +80,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
     protected void fill(ChildRow row, int index) {
         TreeEntry entry = complete.apply(children.get(index));
         row.use(columns);
-        row.show(entry, index, selected.filter(entry.key()::equals).isPresent());
+        row.show(entry, marks, index, selected.filter(entry.key()::equals).isPresent());
     }
 
     @Override

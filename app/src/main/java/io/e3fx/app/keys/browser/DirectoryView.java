@@ -154,6 +154,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 shown.flatMap(path -> model.treeProperty().get().directory(path));
         Children now = loaded.map(KeyTree.Directory::children).orElse(Children.none());
         summary.setText(texts.get("directory.summary", now.keyCount(), now.directoryCount()));
+        table.setMarks(model.marks());
         table.show(now);
         Nodes.show(children, !now.isEmpty());
         Nodes.show(empty, now.isEmpty());

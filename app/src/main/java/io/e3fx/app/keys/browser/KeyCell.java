@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.browser;
 
+import io.e3fx.app.keys.tree.ChangeMarks;
 import io.e3fx.app.keys.tree.DirectoryLoads;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeEntry;
@@ -73,6 +74,8 @@ final class KeyCell extends HBox {
 
         /** Returns the entry with its value preview and TTL filled in, if known. */
         TreeEntry complete(TreeEntry entry);
+
+        ChangeMarks marks();
     }
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
@@ -94,6 +97,7 @@ final class KeyCell extends HBox {
     private final Label draft = Nodes.label("\u25CF", "draft-dot");
     private final Label preview = Nodes.label("", "key-preview");
     private final Label badge = Nodes.label("", "badge");
+    private final ChangeMark mark;
     private final Button cancel;
 
     /** Shows the full name when the label is truncated. */
@@ -109,6 +113,7 @@ final class KeyCell extends HBox {
         this.texts = texts;
         this.clock = clock;
         this.host = host;
+        mark = new ChangeMark(texts);
         getStyleClass().add("key-cell");
         setAccessibleRole(AccessibleRole.TREE_ITEM);
         setAlignment(Pos.CENTER_LEFT);
@@ -128,7 +133,7 @@ final class KeyCell extends HBox {
             Nodes.show(optionalNode, false);
         }
 
-        Nodes.fill(this, indent, arrow, glyph, name, star, bell, draft, preview, badge, cancel);
+        Nodes.fill(this, indent, arrow, glyph, name, star, bell, draft, preview, mark, badge, cancel);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
         addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
     }
@@ -227,16 +232,17 @@ final class KeyCell extends HBox {
         badge.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time.isEmpty() ? end : time);
         Nodes.show(badge, !badge.getText().isEmpty());
         setAccessibleText(texts.get(
-                "tree.line.accessible",
-                texts.get(kind(now.state())),
-                shownName,
-                end.isEmpty() ? "" : texts.get("tree.line.count", end),
-                accessibleTtl(texts, entry, time),
-                host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
-                texts.get("tree.line.level", now.depth() + 1),
-                host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
-                host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
-                host.isWatched(entry.key()) ? texts.get("tree.line.watched") : ""));
+                        "tree.line.accessible",
+                        texts.get(kind(now.state())),
+                        shownName,
+                        end.isEmpty() ? "" : texts.get("tree.line.count", end),
+                        accessibleTtl(texts, entry, time),
+                        host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
+                        texts.get("tree.line.level", now.depth() + 1),
+                        host.hasDraft(entry.key()) ? texts.get("tree.line.draft") : "",
+                        host.isBookmark(entry.key()) ? texts.get("tree.line.bookmark") : "",
+                        host.isWatched(entry.key()) ? texts.get("tree.line.watched") : "")
+                + mark.show(host.marks().of(entry.key(), entry.isDirectory()), entry.isDirectory()));
     }
 
     /** The part of a row's accessible text that says when it expires. */
@@ -274,6 +280,7 @@ final class KeyCell extends HBox {
         String rest = row instanceof TreeRow.Unreadable(var _, String problem) ? problem : "";
         showName(title);
         preview.setText(rest);
+        Nodes.show(mark, false);
         Nodes.show(badge, false);
         setAccessibleText(title + " " + rest);
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.browser;
 
+import io.e3fx.app.keys.tree.ChangeMarks;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.RowPreviews;
@@ -62,7 +63,13 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         setCenter(list);
         subscriptions.add(model.linesProperty().subscribe(list::show));
         subscriptions.add(model.selectionProperty().subscribe(now -> list.follow(now.cursor())));
-        subscriptions.add(model.subscribe((_, keys) -> flash(keys)));
+        subscriptions.add(model.subscribe((_, keys) -> {
+            flash(keys);
+            if (model.treeProperty().get().loadedDirectories().isEmpty()) {
+                // Scroll back to the cursor once the rows of another revision arrive.
+                list.follow(model.selectionProperty().get().cursor());
+            }
+        }));
 
         subscriptions.add(model.previews()
                 .add(new RowPreviews.Viewport(
@@ -264,6 +271,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public TreeEntry complete(TreeEntry entry) {
             return model.previews().complete(entry);
+        }
+
+        @Override
+        public ChangeMarks marks() {
+            return model.marks();
         }
     }
 }

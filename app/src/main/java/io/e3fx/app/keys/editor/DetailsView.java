@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
+import io.e3fx.client.lease.Lease;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -35,6 +36,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final VBox properties = new VBox();
     private final VBox content = new VBox();
     private final Subscriptions subscriptions = new Subscriptions();
+    private boolean isPast;
     private Optional<KeyNode> shown = Optional.empty();
 
     /**
@@ -73,7 +75,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         setHbarPolicy(ScrollBarPolicy.NEVER);
         subscriptions.add(model.stateProperty()
                 .subscribe(
-                        _ -> mailbox.post(() -> show(model.stateProperty().get().shown()))));
+                        _ -> mailbox.post(() -> show(model.stateProperty().get().shown(), model.isPast()))));
     }
 
     /** Disables the controls that change the TTL. */
@@ -88,11 +90,14 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         history.ifPresent(RecentHistoryPane::close);
     }
 
-    private void show(Optional<KeyNode> node) {
-        if (node.equals(shown) && !properties.getChildren().isEmpty()) {
+    private void show(Optional<KeyNode> node, boolean isPastRevision) {
+        if (node.equals(shown)
+                && isPast == isPastRevision
+                && !properties.getChildren().isEmpty()) {
             return;
         }
         shown = node;
+        isPast = isPastRevision;
         copyAs.setDisable(node.isEmpty());
         properties.getChildren().clear();
         node.ifPresentOrElse(
@@ -103,7 +108,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         Optional<KeyNode> expiring =
                 node.filter(now -> !now.key().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyEntry));
         expiring.ifPresent(ttl::show);
-        include(ttl, expiring.isPresent());
+        include(ttl, expiring.isPresent() && !isPast);
         history.ifPresent(pane -> {
             if (expiring.orElse(null) instanceof KeyEntry entry) {
                 pane.show(entry);
@@ -117,7 +122,12 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         if (!isIncluded) {
             content.getChildren().remove(part);
         } else if (part.getParent() == null) {
-            content.getChildren().add(part);
+            content.getChildren()
+                    .add(
+                            part.equals(ttl)
+                                    ? content.getChildren().indexOf(properties) + 1
+                                    : content.getChildren().size(),
+                            part);
         }
     }
 
@@ -145,6 +155,8 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
                         property("details.size", "size", texts.get("details.bytes", Texts.number(value.size()))));
         if (access.has(Trait.LEASES) && node instanceof KeyEntry && !node.expires()) {
             property("details.lease", "no-lease", texts.get("details.lease.none"));
+        } else if (isPast && node instanceof KeyEntry leased) {
+            property("details.lease", "past-lease", Lease.name(leased.lease()));
         }
     }
 

@@ -233,6 +233,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private void showEmpty(EditState state) {
         Nodes.show(footer, false);
         switch (state) {
+            case EditState.Gone gone
+            when model.isPast() ->
+                empty.display(
+                        Icon.HISTORY,
+                        texts.get("past.value.missing"),
+                        gone.key().toString());
             case EditState.Gone gone ->
                 empty.display(
                         Icon.DELETE,

@@ -11,6 +11,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.icons.Icon;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
 import javafx.beans.Observable;
 import javafx.collections.FXCollections;
 import javafx.geometry.Pos;
@@ -49,12 +51,12 @@ final class DeletedDialog extends PastDialog<Deletions> {
             list("deleted-deletions", "deleted.accessible", this::line, _ -> Icon.DELETE);
     private final ListView<DeletedKey> keys = list(
             "deleted-keys", "deleted.keys.accessible", deleted -> deleted.key().toString(), _ -> Icon.KEY);
-    private final PastValueView preview;
+    private final ObjLongConsumer<Key> travel;
     private final Button browse = Nodes.button(Icon.HISTORY, text("deleted.browse"), this::browse, Styles.SMALL);
     private final Button restoreAll = Nodes.button(Icon.REVERT, "", () -> restore(keys.getItems()), Styles.SMALL);
     private final Label summary = message("");
     private final Latest filtering;
-    private final Latest previewing;
+
     private final Latest restoring;
     private List<Deletion> all = List.of();
 
@@ -64,21 +66,27 @@ final class DeletedDialog extends PastDialog<Deletions> {
      * @param path a key, or the directory that contained the keys
      * @param restore receives the keys to restore, with their values
      */
-    DeletedDialog(Page page, Key path, PastKeys past, PastRevisions revisions, Consumer<List<KeyEntry>> restore) {
+    DeletedDialog(
+            Page page,
+            Key path,
+            PastKeys past,
+            PastRevisions revisions,
+            ObjLongConsumer<Key> travel,
+            Consumer<List<KeyEntry>> restore) {
         super(page, "deleted", path, maxRevisions -> past.deleted(path, maxRevisions));
         this.page = page;
         this.path = path;
         this.revisions = revisions;
         this.restore = restore;
         filtering = new Latest(page.context().background());
-        previewing = new Latest(page.context().background());
+
         restoring = new Latest(page.context().background());
-        preview = new PastValueView(page);
+        this.travel = travel;
         addControls();
         filter.textProperty().subscribe(() -> filter(FILTER_DELAY));
         deletions.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showKeys());
         keys.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showSummary());
-        keys.getSelectionModel().selectedItemProperty().subscribe(this::showPreview);
+
         showKeys();
         read();
     }
@@ -94,8 +102,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
         summary.setId("deleted-summary");
         deletions.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         keys.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        SplitPane split = new SplitPane(deletions, keys, preview);
-        split.setDividerPositions(0.27, 0.55);
+        SplitPane split = new SplitPane(deletions, keys);
+        split.setDividerPositions(0.4);
         split.getStyleClass().addAll("past-frame", "deleted-lists");
         VBox.setVgrow(split, Priority.ALWAYS);
         HBox buttons = new HBox(browse, Nodes.spacer(), restoreAll);
@@ -123,8 +131,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
     @Override
     void end() {
         super.end();
-        List.of(filtering, previewing, restoring).forEach(Latest::cancel);
-        preview.close();
+        List.of(filtering, restoring).forEach(Latest::cancel);
     }
 
     private String line(Deletion deletion) {
@@ -171,24 +178,6 @@ final class DeletedDialog extends PastDialog<Deletions> {
                 selected.stream().flatMap(deletion -> deletion.keys().stream()).toList()));
         browse.setDisable(selected.size() != 1);
         showSummary();
-        showPreview();
-    }
-
-    /** The selected key, or else the first one. */
-    private Optional<DeletedKey> previewed() {
-        return Optional.ofNullable(keys.getSelectionModel().getSelectedItem())
-                .or(() -> keys.getItems().stream().findFirst());
-    }
-
-    private void showPreview() {
-        previewing.cancel();
-        preview.show(previewed().isPresent() ? new PastValue.Loading() : new PastValue.None());
-        previewed()
-                .ifPresent(deleted -> previewing.request(
-                        PastValue.QUIET,
-                        () -> PastValue.read(revisions.keysAt(deleted.lastRevision()), deleted.key()),
-                        preview::show,
-                        failure -> preview.show(new PastValue.Failed(failure))));
     }
 
     /** The selected keys, or else all keys of the selected deletions. */
@@ -215,8 +204,15 @@ final class DeletedDialog extends PastDialog<Deletions> {
         return deleted.stream().mapToLong(DeletedKey::valueBytes).sum();
     }
 
+    /** Selects the innermost path that contains the wanted keys, so that a restore there includes them all. */
     private void browse() {
-        previewed().ifPresent(deleted -> browse(revisions, deleted.key(), deleted.lastRevision()));
+        DeletedKey first = wanted().getFirst();
+        Key common = first.key();
+        while (!wanted().getLast().key().isAtOrBelow(common)) {
+            common = common.parent();
+        }
+        close();
+        travel.accept(common, first.lastRevision());
     }
 
     @Override
@@ -240,7 +236,11 @@ final class DeletedDialog extends PastDialog<Deletions> {
         restoring.request(
                 () -> DeletedValues.read(revisions, wanted, progress),
                 this::valuesRead,
-                failure -> notRestored(text("deleted.failed", PastValueView.messageText(page, failure))));
+                failure -> notRestored(text(
+                        "deleted.failed",
+                        failure.is(EtcdException.Reason.COMPACTED)
+                                ? text("past.compacted")
+                                : page.context().failureMessages().apply(failure))));
     }
 
     private void valuesRead(Optional<List<KeyEntry>> values) {

@@ -5,6 +5,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.client.Key;
@@ -15,7 +16,9 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.BorderPane;
 
 /** Commands that show and restore earlier versions of one cluster's keys. Confined to the FX thread. */
 public final class HistoryCommands {
@@ -24,9 +27,12 @@ public final class HistoryCommands {
     private final ShownCluster cluster;
     private final OperationCommands operations;
     private final JournaledKeys access;
+    private final PastKeys past;
+    private final PastRevisions revisions;
+    private final TimeTravelViewModel travel;
 
     /**
-     * Creates the commands for the page's cluster.
+     * Requires a session that has a history.
      *
      * @param access records each restore in the journal
      */
@@ -35,17 +41,64 @@ public final class HistoryCommands {
         this.cluster = page.cluster();
         this.operations = operations;
         this.access = access;
+        past = cluster.session().past().orElseThrow();
+        revisions = cluster.session().pastRevisions().orElseThrow();
+        travel = new TimeTravelViewModel(page, past, revisions);
+        page.scope().add(travel::close);
     }
 
-    public void register(CommandTable table) {
+    /** Registers the commands, and puts the revision bar at the top of the Keys page during time travel. */
+    public void register(CommandTable table, BorderPane keysPage) {
+        RevisionBar bar = new RevisionBar(travel, table, page.context().texts());
+        ObservableValue<Boolean> isPast = cluster.sourceProperty().map(KeySource::isPast);
+        page.scope().watch(isPast, isShown -> {
+            boolean hadFocus = bar.isFocusWithin();
+            keysPage.setTop(isShown ? bar : null);
+            if (isShown) {
+                bar.focus();
+            } else if (hadFocus) {
+                table.run(AppCommand.FOCUS_TREE);
+            }
+        });
         table.on(AppCommand.HISTORY, this::showVersions)
                 .on(AppCommand.DELETED, () -> showDeleted(cluster.selectedDirectory()))
-                .on(AppCommand.BROWSE_REVISION, this::browse);
+                .toggle(AppCommand.BROWSE_REVISION, isPast, this::toggleTravel)
+                .on(AppCommand.PREVIOUS_CHANGE, () -> travel.step(-1))
+                .on(AppCommand.NEXT_CHANGE, () -> travel.step(1))
+                .enableWhen(AppCommand.PREVIOUS_CHANGE, isPast)
+                .enableWhen(AppCommand.NEXT_CHANGE, isPast)
+                .enableWhen(
+                        AppCommand.RESTORE_KEYS,
+                        Bindings.createBooleanBinding(
+                                this::canRestore,
+                                travel.stateProperty(),
+                                cluster.keys().selectionProperty(),
+                                cluster.keys().treeProperty(),
+                                page.safeguard().keysReadOnlyProperty()));
     }
 
-    /** Whether the cluster provides key history. */
-    public boolean isAvailable() {
-        return cluster.session().past().isPresent();
+    private boolean canRestore() {
+        boolean isSnapshot = cluster.session().isSnapshot();
+        TimeTravelViewModel.State state = travel.stateProperty().get();
+        if (state.revision() == 0) {
+            return isSnapshot;
+        }
+        return state.isShown()
+                && !state.isCompacted()
+                && !cluster.keys().selectedKeys().isEmpty()
+                && (isSnapshot || !page.safeguard().keysReadOnlyProperty().get());
+    }
+
+    private void toggleTravel() {
+        if (cluster.source().isPast()) {
+            cluster.readLive();
+        } else {
+            travel.open(0, () -> {});
+        }
+    }
+
+    private void travelTo(Key path, long revision) {
+        travel.open(revision, () -> cluster.keys().reveal(path));
     }
 
     /** Shows the selected key's versions or, for a directory, its deleted keys. */
@@ -56,42 +109,25 @@ public final class HistoryCommands {
             return;
         }
         Key key = selected.get();
-        withHistory((past, revisions) -> {
-            JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
-            new HistoryDialog(page, key, past, revisions, keys, () -> {
-                        operations.done(page.text("history.done", key), keys.number());
-                        cluster.keys().reveal(key);
-                    })
-                    .show();
-        });
+        JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
+        new HistoryDialog(page, key, past, this::travelTo, keys, () -> {
+                    cluster.readLive();
+                    operations.done(page.text("history.done", key), keys.number());
+                    cluster.keys().reveal(key);
+                })
+                .show();
     }
 
     /** Offers to restore this key, and the deleted keys below it. */
     public void showDeleted(Key path) {
-        withHistory((past, revisions) ->
-                new DeletedDialog(page, path, past, revisions, keys -> restore(path, keys)).show());
-    }
-
-    private void browse() {
-        Key start =
-                cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
-        withHistory((_, revisions) -> new RevisionDialog(page.host().window(), page, revisions, start).open(0));
-    }
-
-    private void withHistory(BiConsumer<PastKeys, PastRevisions> action) {
-        Optional<PastKeys> past = cluster.session().past();
-        Optional<PastRevisions> revisions = cluster.session().pastRevisions();
-        if (past.isPresent() && revisions.isPresent()) {
-            action.accept(past.get(), revisions.get());
-        } else {
-            page.host().warn(page.text("past.v2"));
-        }
+        new DeletedDialog(page, path, past, revisions, this::travelTo, keys -> restore(path, keys)).show();
     }
 
     private void restore(Key path, List<KeyEntry> keys) {
 
         Key first = keys.getFirst().key();
 
+        cluster.readLive();
         operations.run(
                 new TaskLabel(Activity.RESTORE, (keys.size() == 1 ? first : path).toString()),
                 Plan.restoring(keys, page.context().clock().instant()),

@@ -5,7 +5,6 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.history.PastKeys;
-import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -19,6 +18,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -50,7 +50,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
      * @param access writes the restored version
      * @param onRestored called after a successful restore
      */
-    HistoryDialog(Page page, Key key, PastKeys past, PastRevisions revisions, KeyAccess access, Runnable onRestored) {
+    HistoryDialog(
+            Page page, Key key, PastKeys past, ObjLongConsumer<Key> travel, KeyAccess access, Runnable onRestored) {
         super(page, "history", key, maxRevisions -> past.versions(key, maxRevisions));
         this.key = key;
         this.access = access;
@@ -71,9 +72,10 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         Button browse = Nodes.button(
                 Icon.HISTORY,
                 text("history.browse"),
-                () -> selected()
-                        .ifPresent(
-                                change -> browse(revisions, key, change.node().modRevision())),
+                () -> selected().ifPresent(change -> {
+                    close();
+                    travel.accept(key, change.revision() - (change.isDelete() ? 1 : 0));
+                }),
                 Styles.SMALL);
         browse.setId("history-browse");
         browse.disableProperty()

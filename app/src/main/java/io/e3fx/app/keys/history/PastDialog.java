@@ -3,7 +3,6 @@ package io.e3fx.app.keys.history;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
@@ -105,11 +104,6 @@ abstract class PastDialog<R> extends RequestDialog {
         Nodes.show(message, false);
         showError(page.context().failureMessages().apply(failure));
         action().setDisable(true);
-    }
-
-    /** Opens the revision browser on top of this dialog. */
-    final void browse(PastRevisions revisions, Key key, long revision) {
-        new RevisionDialog(content().getScene().getWindow(), page, revisions, key).open(revision);
     }
 
     final String text(String name, Object... arguments) {

@@ -50,7 +50,7 @@ final class DifferencesDialog extends RequestDialog {
     DifferencesDialog(Page page, ComparisonSide side, Scope scope, Planner planner, BiConsumer<String, Plan> start) {
         super(
                 page.host().window(),
-                Icon.COPY,
+                side.isFixed() ? Icon.REVERT : Icon.COPY,
                 page.text(side.name() + ".title"),
                 page.text("differences.look"),
                 page.text("cancel"));
@@ -136,10 +136,17 @@ final class DifferencesDialog extends RequestDialog {
         setDestructive(!isReadOnly && selected.isDestructive());
         action().setText(
                         state instanceof State.Found && !isReadOnly
-                                ? selected.planned(texts)
+                                ? actionText(selected)
                                 : texts.get("differences.look"));
         action().setDisable(state instanceof State.Reading
                 || (state instanceof State.Found && (isReadOnly || selected.equals(KeyTally.NONE))));
+    }
+
+    private String actionText(KeyTally selected) {
+        int updated = selected.count(KeyTally.Effect.UPDATE);
+        return side.isFixed()
+                ? texts.get("restoreKeys.action", selected.count(KeyTally.Effect.CREATE) + updated, updated)
+                : selected.planned(texts);
     }
 
     private String reason(State state) {

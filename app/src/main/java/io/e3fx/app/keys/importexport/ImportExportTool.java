@@ -10,6 +10,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.client.Key;
@@ -51,6 +52,10 @@ public final class ImportExportTool implements Tool {
         commands.on(EXPORT, this::export)
                 .on(IMPORT, () -> show(fileSide(), Scope.SOURCE_ONLY, Activity.FILES))
                 .on(COMPARE, () -> show(clusterSide(), Scope.BOTH, Activity.COMPARE));
+        if (page.cluster().session().past().isPresent()
+                && !page.cluster().session().isSnapshot()) {
+            commands.on(AppCommand.RESTORE_KEYS, () -> showRestore(page.cluster(), operations.selected()));
+        }
     }
 
     /**
@@ -65,13 +70,19 @@ public final class ImportExportTool implements Tool {
         } else if (here.separator() != snapshot.session().access().separator()) {
             page.host().warn(page.text("restoreKeys.separator", String.valueOf(here.separator())));
         } else if (page.safeguard().mayWrite()) {
-            String message = page.text(
-                    "restoreKeys.sentence",
-                    page.host().title(snapshot),
-                    page.host().title(page.cluster()));
-            List<Key> wanted = paths.isEmpty() ? List.of(snapshot.keys().top()) : paths;
-            show(new RestoreSide(snapshot.access(), wanted, message), Scope.SOURCE_ONLY, Activity.RESTORE);
+            showRestore(snapshot, paths);
         }
+    }
+
+    private void showRestore(ShownCluster from, List<Key> paths) {
+        String target = page.host().title(page.cluster());
+        String message = from.source() instanceof KeySource.Past past
+                ? page.context()
+                        .texts()
+                        .join(page.text("restoreKeys.past", past.revision(), target), page.text("restore.lease"))
+                : page.text("restoreKeys.sentence", page.host().title(from), target);
+        List<Key> wanted = paths.isEmpty() ? List.of(from.keys().top()) : paths;
+        show(new RestoreSide(from.source(), wanted, message), Scope.SOURCE_ONLY, Activity.RESTORE);
     }
 
     private void export() {
@@ -104,12 +115,12 @@ public final class ImportExportTool implements Tool {
                 page.cluster().access(),
                 OperationCommands.limits(),
                 page.context().clock());
-        new DifferencesDialog(
-                        page,
-                        side,
-                        scope,
-                        planner,
-                        (subject, plan) -> operations.run(new TaskLabel(activity, subject), plan, () -> {}))
+        new DifferencesDialog(page, side, scope, planner, (subject, plan) -> {
+                    if (side.isFixed()) {
+                        page.cluster().readLive();
+                    }
+                    operations.run(new TaskLabel(activity, subject), plan, () -> {});
+                })
                 .show();
     }
 }

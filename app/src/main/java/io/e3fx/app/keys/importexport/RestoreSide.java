@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Key;
-import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Planner;
 import java.util.List;
@@ -11,12 +11,12 @@ import java.util.concurrent.Callable;
 import javafx.scene.Node;
 
 /**
- * Compares with keys of a snapshot, which are restored under their original names.
+ * Compares with keys of a snapshot or an earlier revision, which are restored under their original names.
  *
  * @param paths non-overlapping keys and directories; never empty
  * @param message describes the source and destination to the user
  */
-record RestoreSide(KeyAccess snapshot, List<Key> paths, String message) implements ComparisonSide {
+record RestoreSide(KeySource source, List<Key> paths, String message) implements ComparisonSide {
 
     @Override
     public List<Node> fields() {
@@ -30,7 +30,9 @@ record RestoreSide(KeyAccess snapshot, List<Key> paths, String message) implemen
 
     @Override
     public Optional<Callable<Differences>> reading(Planner planner, String directory, Planner.Scope scope) {
-        return Optional.of(() -> planner.compareSnapshot(snapshot, paths));
+        return Optional.of(() -> source.isPast()
+                ? planner.compareRevision(source.keys(), paths)
+                : planner.compareSnapshot(source.keys(), paths));
     }
 
     @Override

@@ -175,7 +175,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     @Override
     public void prepareFiles(List<Key> keys) {
         List<Key> wanted = withoutRoot(keys);
-        if (!wanted.isEmpty()) {
+        if (!wanted.isEmpty() && !cluster.source().isPast()) {
             draggedFiles.prepare(wanted);
         }
     }

@@ -51,8 +51,12 @@ final class DirectoryContents {
     }
 
     /** Returns the rows directly under the directory. */
-    TreeLines.Contents below(Key directory) {
-        Optional<Children> shown = shown(directory);
+    TreeLines.Contents below(Key directory, ChangeMarks marks) {
+        boolean isAddedSince =
+                loads.progress(directory).isEmpty() && marks.of(directory, true).added() > 0;
+        Optional<Children> shown = shown(directory)
+                .or(() -> Optional.of(Children.none()).filter(_ -> isAddedSince))
+                .map(listed -> marks.withAdded(directory, listed));
         if (placeholders.containsKey(directory)) {
             return new TreeLines.Contents(Children.none(), Optional.ofNullable(placeholders.get(directory)));
         }

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -70,6 +69,8 @@ public final class KeyTreeViewModel {
 
     /** In the past, a directory stays expanded across revisions in which it does not exist. */
     private boolean isPast;
+
+    private ChangeMarks marks = new ChangeMarks(0);
 
     /** A tree of all keys. */
     KeyTreeViewModel(KeyAccess access, Background background, Function<EtcdException, String> failureMessages) {
@@ -279,11 +280,6 @@ public final class KeyTreeViewModel {
         return true;
     }
 
-    /** Cancels all directory reads, because the tree is being discarded. */
-    public void cancelAll() {
-        loads.cancelAll();
-    }
-
     public void reload(Key directory) {
         contents.clearPlaceholder(directory);
         loads.enqueueFirst(directory);
@@ -313,11 +309,6 @@ public final class KeyTreeViewModel {
         reloadAfterGap();
     }
 
-    /** Sets the listener for failed reads. The listener is called on the thread that sent the read. */
-    public void onReadFailure(Consumer<EtcdException> listener) {
-        source.onFailure(listener);
-    }
-
     /** Switches to or from a past revision. Forgets all rows, so that those of two revisions are never mixed. */
     public void startOver(KeyAccess keys, boolean isPastRevision) {
         isPast = isPastRevision;
@@ -328,6 +319,16 @@ public final class KeyTreeViewModel {
         tree.set(KeyTree.empty(false));
         reloadAll();
         changed(forgotten, Set.of());
+    }
+
+    /** The changes since the displayed revision; none unless that is in the past. */
+    public ChangeMarks marks() {
+        return marks;
+    }
+
+    public void showMarks(ChangeMarks next) {
+        marks = next;
+        changed(tree.get().loadedDirectories(), Set.of());
     }
 
     private void reloadAfterGap() {
@@ -471,6 +472,7 @@ public final class KeyTreeViewModel {
     }
 
     private void showLines() {
-        lines.set(TreeLines.of(tree.get(), top, expanded.isOpen(top), contents::below, expanded::in));
+        lines.set(TreeLines.of(
+                tree.get(), top, expanded.isOpen(top), directory -> contents.below(directory, marks), expanded::in));
     }
 }

@@ -11,20 +11,10 @@ import java.util.function.Function;
 public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys) implements PastRevisions {
 
     @Override
-    public long current() throws EtcdException, InterruptedException {
-        return client.confirm().etcdIndex().orElse(1);
-    }
-
-    @Override
-    public Availability availability(long revision) throws EtcdException, InterruptedException {
-
-        long current = current();
-        if (revision > current) {
-            return new Availability.Future(current);
-        }
-        return isCompacted(revision)
-                ? new Availability.Compacted(oldest(revision, current), current)
-                : new Availability.Available(current);
+    public Range available(long knownOldest) throws EtcdException, InterruptedException {
+        long newest = client.confirm().etcdIndex().orElse(1);
+        long first = Math.min(knownOldest, newest);
+        return new Range(isCompacted(first) ? oldest(first, newest) : first, newest);
     }
 
     @Override

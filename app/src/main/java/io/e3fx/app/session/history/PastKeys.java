@@ -2,6 +2,7 @@ package io.e3fx.app.session.history;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyHistory;
@@ -9,10 +10,13 @@ import io.e3fx.client.kv.KeyHistory.Coverage;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Subtree;
 import io.e3fx.client.kv.Watch;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Reads key history from the cluster's most recent {@code maxRevisions} revisions. Methods block and are cancelled by
@@ -28,6 +32,8 @@ public final class PastKeys {
 
     /** The maximum total size of the listed key names. */
     public static final int MAX_DELETED_KEY_MIB = 32;
+
+    public static final int MAX_LOGGED_CHANGES = 250_000;
 
     /**
      * The deletions that were found. Immutable.
@@ -54,6 +60,9 @@ public final class PastKeys {
             changes = List.copyOf(changes);
         }
     }
+
+    /** All changes in the covered revisions, oldest first for each key, and the size of the values that came with them. */
+    public record Log(List<KeyChange> changes, Coverage coverage, long valueBytes) {}
 
     private final KeyAccess keys;
     private final KeyHistory history;
@@ -100,6 +109,25 @@ public final class PastKeys {
 
         Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, collector::accept);
         return new Deletions(collector.deletions(), coverage, collector.isCut());
+    }
+
+    /** Throws {@link TooLargeException} as soon as there are more than {@link #MAX_LOGGED_CHANGES}. */
+    public Log log(Key path, long maxRevisions) throws EtcdException, InterruptedException {
+        List<KeyChange> changes = new ArrayList<>();
+        AtomicLong valueBytes = new AtomicLong();
+        try {
+            Coverage coverage = history.past(path, Watch.Scope.SUBTREE, maxRevisions, event -> {
+                if (changes.size() == MAX_LOGGED_CHANGES) {
+                    throw new CancellationException();
+                }
+                changes.add(KeyChange.of(event));
+                valueBytes.addAndGet(Newest.size(event));
+            });
+            changes.removeIf(change -> change.revision() > coverage.lastRevision());
+            return new Log(changes, coverage, valueBytes.get());
+        } catch (CancellationException _) {
+            throw new TooLargeException(changes.size());
+        }
     }
 
     private static Event version(KeyNode node) {

@@ -19,6 +19,8 @@ import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.layout.BorderPane;
 
 /** The commands on one cluster's keys, with confirmations where needed. Confined to the FX thread. */
 final class KeyCommands implements EditorActions, DirectoryView.Actions {
@@ -28,7 +30,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final KeyAccess access;
     private final SearchTool search;
     private final OperationCommands operations;
-    private final HistoryCommands history;
+    private final Optional<HistoryCommands> history;
     private final WritePermissions permissions;
 
     /**
@@ -48,11 +50,11 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         this.cluster = page.cluster();
         this.access = access;
         this.operations = operations;
-        history = new HistoryCommands(page, operations, access);
+        history = cluster.session().past().map(_ -> new HistoryCommands(page, operations, access));
     }
 
-    void register(CommandTable table) {
-        history.register(table);
+    void register(CommandTable table, BorderPane keysPage) {
+        history.ifPresent(commands -> commands.register(table, keysPage));
         new CopyCommands(page).register(table);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
@@ -101,12 +103,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     @Override
     public boolean hasHistory() {
-        return history.isAvailable();
+        return history.isPresent();
     }
 
     @Override
     public void restore(Key path) {
-        history.showDeleted(path);
+        history.ifPresent(commands -> commands.showDeleted(path));
     }
 
     /** Reloads the tree, the editor, the permissions and the search results. */

@@ -5,7 +5,10 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
+import java.util.Collection;
 import java.util.Set;
+import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 
 /** The page commands that are unavailable for a snapshot. */
 final class SnapshotCommands {
@@ -40,6 +43,21 @@ final class SnapshotCommands {
             SearchTool.EXPIRING);
 
     private SnapshotCommands() {}
+
+    /** A past revision is read-only too. The other commands would read the current keys instead of the displayed ones. */
+    static void disableInPast(CommandTable commands, ObservableValue<Boolean> isPresent) {
+        Stream.concat(
+                        Stream.of(
+                                WRITES,
+                                Set.of(
+                                        ImportExportTool.COMPARE,
+                                        AppCommand.COPY_TO_CLUSTER,
+                                        AppCommand.COPY_TO_OTHER_API,
+                                        SearchTool.EXPIRING)),
+                        CopyCommands.groups().stream())
+                .flatMap(Collection::stream)
+                .forEach(command -> commands.enableWhen(command, isPresent));
+    }
 
     static void withdrawFrom(CommandTable commands) {
         WRITES.forEach(commands::withdraw);

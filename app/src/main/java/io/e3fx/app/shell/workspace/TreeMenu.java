@@ -162,8 +162,12 @@ final class TreeMenu {
     }
 
     private Menu history() {
-        Menu history =
-                menu("menu.past", item(AppCommand.HISTORY), item(AppCommand.DELETED), item(AppCommand.BROWSE_REVISION));
+        Menu history = menu(
+                "menu.past",
+                item(AppCommand.HISTORY),
+                item(AppCommand.DELETED),
+                item(AppCommand.BROWSE_REVISION),
+                item(AppCommand.RESTORE_KEYS));
         history.getItems().addAll(items(AppCommand.Place.PAST));
         return history;
     }
@@ -190,8 +194,9 @@ final class TreeMenu {
     }
 
     private void update() {
-        items.forEach((command, item) -> item.setDisable(
-                denied.contains(command) || !commands.enabledProperty(command).get()));
+        items.forEach((command, item) -> item.setDisable(denied.contains(command)
+                || !commands.commands().contains(command)
+                || !commands.enabledProperty(command).get()));
         boolean isDirectory = selectedDirectory().isPresent();
         edit.setDisable(isDirectory || denied.contains(AppCommand.EDIT));
         copyValue.setDisable(isDirectory);

@@ -28,7 +28,9 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -37,6 +39,8 @@ import javafx.scene.layout.VBox;
 
 /** The key tree with Find, its buttons and context menu, and a placeholder while there are no keys. */
 final class TreePane extends BorderPane implements AutoCloseable {
+
+    private static final int NARROW_EMS = 23;
 
     private final KeyTreeViewModel model;
     private final ApiVersion api;
@@ -78,9 +82,26 @@ final class TreePane extends BorderPane implements AutoCloseable {
         Nodes.show(newDirectory, hasDirectories);
         Button bookmarks = Nodes.iconButton(Icon.STAR, texts.get("search.bookmarks"), search::toggleBookmarks);
         bookmarks.setId("bookmarks");
+
+        Button travel = Nodes.button(
+                Icon.HISTORY,
+                texts.get(AppCommand.BROWSE_REVISION.text()),
+                () -> commands.run(AppCommand.BROWSE_REVISION),
+                Styles.SMALL,
+                Styles.FLAT);
+        travel.setId("time-travel");
+        travel.setTooltip(new Tooltip(travel.getText()));
+        travel.contentDisplayProperty()
+                .bind(widthProperty()
+                        .map(width -> width.doubleValue()
+                                        < NARROW_EMS * travel.getFont().getSize()
+                                ? ContentDisplay.GRAPHIC_ONLY
+                                : ContentDisplay.LEFT));
+        Nodes.show(travel, cluster.session().past().isPresent());
         HBox title = new HBox(
                 Nodes.label(texts.get("tree.title"), "section-title"),
                 Nodes.spacer(),
+                travel,
                 bookmarks,
                 newKey,
                 newDirectory,
@@ -172,8 +193,10 @@ final class TreePane extends BorderPane implements AutoCloseable {
     }
 
     private void showEmpty(KeyTree now) {
-        boolean hasNone =
-                now.directory(model.top()).map(top -> top.children().isEmpty()).orElse(false);
+        boolean hasNone = !commands.checkedProperty(AppCommand.BROWSE_REVISION).get()
+                && now.directory(model.top())
+                        .map(top -> top.children().isEmpty())
+                        .orElse(false);
         if (hasNone == empty.isVisible()) {
             return;
         }

@@ -25,6 +25,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.shell.settings.Settings;
@@ -150,7 +151,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         split.setDividerPositions(dividers.tree(), dividers.details());
         SplitPane.setResizableWithParent(treePane, false);
         SplitPane.setResizableWithParent(detailsView, false);
-        panes = new ToolPanes(split, dividers.tools(), !isSnapshot(), context.texts());
+        BorderPane keysPage = new BorderPane(split);
+        panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
         panes.setStrip(cluster.session()
                 .snapshotSummary()
                 .<Node>map(snapshot -> new SnapshotStrip(snapshot, commands, ImportExportTool.COMPARE, texts))
@@ -161,7 +163,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         commands.offer(panes::paletteActions);
         setTop(safeguard.marks());
         setCenter(panes);
-        keyCommands.register(commands);
+        keyCommands.register(commands, keysPage);
         center.register(commands);
         ValueCommands.register(commands, center.editor(), context.choices());
         operations.register(commands);
@@ -170,10 +172,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         register(host);
+        SnapshotCommands.disableInPast(commands, cluster.sourceProperty().map(source -> !source.isPast()));
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
         subscriptions.add(memberData.follow());
-        subscriptions.add(memberData.shownProperty().subscribe(() -> {
+        subscriptions.add(cluster.sourceProperty().subscribe((_, _) -> {
             stale.show(cluster.statusProperty().get());
             showDenied();
         }));
@@ -395,7 +398,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     }
 
     private void showDenied() {
-        Set<AppCommand> denied = isSnapshot() || memberData().isPresent()
+        Set<AppCommand> denied = isSnapshot() || !(cluster.source() instanceof KeySource.Live)
                 ? SnapshotCommands.WRITES
                 : permissions.deniedProperty().get().keySet();
         center.setReadOnly(safeguard.keysReadOnlyProperty().get() || denied.contains(AppCommand.EDIT));

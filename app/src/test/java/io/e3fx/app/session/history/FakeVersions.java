@@ -45,12 +45,7 @@ public final class FakeVersions implements PastRevisions {
     }
 
     @Override
-    public long current() {
-        throw new AssertionError("an unnecessary request");
-    }
-
-    @Override
-    public Availability availability(long revision) {
+    public Range available(long knownOldest) {
         throw new AssertionError("an unnecessary request");
     }
 

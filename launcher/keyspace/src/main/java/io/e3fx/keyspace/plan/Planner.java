@@ -197,10 +197,19 @@ public final class Planner {
 
     /** Compares paths of a snapshot with the same paths in this keyspace. */
     public Differences compareSnapshot(KeyAccess snapshot, List<Key> paths) throws EtcdException, InterruptedException {
+        return compareInPlace(snapshot, Transfer.Kind.FROM_SNAPSHOT, paths);
+    }
+
+    /** Compares paths at an earlier revision, whose TTLs are unknown, with the same paths in this keyspace. */
+    public Differences compareRevision(KeyAccess past, List<Key> paths) throws EtcdException, InterruptedException {
+        return compareInPlace(past, Transfer.Kind.RESTORE, paths);
+    }
+
+    private Differences compareInPlace(KeyAccess source, Transfer.Kind kind, List<Key> paths)
+            throws EtcdException, InterruptedException {
         Transfer transfer = new Transfer(
-                Transfer.Kind.FROM_SNAPSHOT,
-                paths.stream().map(path -> new Transfer.Route(path, path)).toList());
-        return new Differences(plan(snapshot, transfer, _ -> {}), Losses.NONE);
+                kind, paths.stream().map(path -> new Transfer.Route(path, path)).toList());
+        return new Differences(plan(source, transfer, _ -> {}), Losses.NONE);
     }
 
     /** {@code mayOmit} tests whether a destination key may exist at the source although it was not listed. */

@@ -1,0 +1,35 @@
+package io.e3fx.app.keys.browser;
+
+import io.e3fx.app.keys.tree.ChangeMarks.Tally;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import javafx.scene.control.Label;
+
+/** A row's changes since the displayed revision: a word for a key, signed counts for a directory. */
+public final class ChangeMark extends Label {
+
+    private final Texts texts;
+
+    public ChangeMark(Texts texts) {
+        this.texts = texts;
+        getStyleClass().add("change-mark");
+        setMinWidth(USE_PREF_SIZE);
+        Nodes.show(this, false);
+    }
+
+    /** Returns the suffix for the row's accessible text. */
+    public String show(Tally tally, boolean isDirectory) {
+        Nodes.show(this, !tally.equals(Tally.NONE));
+        if (!isVisible()) {
+            return "";
+        }
+        Nodes.style(this, "deleted", tally.deleted() > 0);
+        Nodes.style(this, "added", tally.deleted() + tally.changed() == 0);
+        setText(format(isDirectory ? "travel.mark.directory" : "travel.mark.key", tally));
+        return ", " + (isDirectory ? format("travel.since", tally) : getText());
+    }
+
+    private String format(String name, Tally tally) {
+        return texts.get(name, tally.added(), tally.changed(), tally.deleted()).strip();
+    }
+}

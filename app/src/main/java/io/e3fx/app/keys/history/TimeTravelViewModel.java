@@ -1,0 +1,297 @@
+package io.e3fx.app.keys.history;
+
+import io.e3fx.app.keys.tree.ChangeMarks;
+import io.e3fx.app.page.CoverageTexts;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.session.KeySource;
+import io.e3fx.app.session.history.KeyChange;
+import io.e3fx.app.session.history.PastKeys;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.session.members.WatchUpdate;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyHistory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
+
+/** Moves the Keys page between revisions, and marks the changes since the displayed one. Confined to the FX thread. */
+final class TimeTravelViewModel implements AutoCloseable {
+
+    /**
+     * What the revision bar shows.
+     *
+     * @param revision the requested revision; 0 outside of time travel
+     * @param isShown whether the page displays that revision
+     */
+    record State(long revision, long oldest, long newest, boolean isShown, String message, boolean canSearch) {
+        boolean isCompacted() {
+            return revision > 0 && revision < oldest;
+        }
+    }
+
+    /** A dragged slider or a held key reads only the revision at which it rests. */
+    private static final Duration QUIET = Duration.ofMillis(250);
+
+    /** No watch event reports a compaction. */
+    private static final Duration COMPACTION_POLL = Duration.ofSeconds(5);
+
+    private final Page page;
+    private final ShownCluster cluster;
+    private final PastRevisions revisions;
+    private final ChangeLog log;
+    private final Latest checking;
+    private final Latest marking;
+    private final ReadOnlyObjectWrapper<State> state =
+            new ReadOnlyObjectWrapper<>(new State(0, 1, 1, false, "", false));
+    private final Subscription following;
+    private Optional<ChangeMarks> marks = Optional.empty();
+    private long revision;
+    private long oldest = 1;
+    private long newest = 1;
+    private String notice = "";
+
+    /** The direction of a step that waits for older changes, or 0. */
+    private int pendingStep;
+
+    TimeTravelViewModel(Page page, PastKeys past, PastRevisions revisions) {
+        this.page = page;
+        this.cluster = page.cluster();
+        this.revisions = revisions;
+        Background background = page.context().background();
+        checking = new Latest(background);
+        marking = new Latest(background);
+        log = new ChangeLog(past, cluster.keys().top(), background, this::logUpdated);
+        following = cluster.sourceProperty().subscribe((_, _) -> sourceChanged());
+        cluster.onWatchUpdates(this::accept);
+    }
+
+    /** A revision, or a negative distance from the newest one. It may have the digit grouping that the app displays. */
+    static OptionalLong parse(String typed) {
+        String digits = typed.strip().replaceAll("[,.'\u2019\\h](?=\\d{3}(?!\\d))", "");
+        return digits.matches("-?[1-9]\\d{0,17}") ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
+    }
+
+    ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    /** Opens a revision, or the nearest available one. Zero and negative numbers count from the newest revision. */
+    void open(long wanted, Runnable opened) {
+        open(wanted, Duration.ZERO, opened);
+    }
+
+    void openTyped(String typed) {
+        parse(typed).ifPresentOrElse(wanted -> open(wanted, () -> {}), () -> publish(page.text("travel.invalid")));
+    }
+
+    void moveTo(long wanted) {
+        revision = Math.max(1, wanted);
+        open(revision, QUIET, () -> {});
+        publish("");
+    }
+
+    /** Moves to before the selection's previous change (-1), or to its next change (1). */
+    void step(int direction) {
+        Key path = cluster.keys().selectedProperty().get().orElse(cluster.keys().top());
+        LongStream changes =
+                log.changes().stream().filter(change -> change.affects(path)).mapToLong(KeyChange::revision);
+        OptionalLong found = direction > 0
+                ? changes.filter(change -> change > revision).min()
+                : changes.map(change -> change - 1)
+                        .filter(before -> before < revision && before >= oldest)
+                        .max();
+        boolean isKnown = log.hasChangesAfter(revision);
+        pendingStep = 0;
+        if (isKnown && found.isPresent()) {
+            moveTo(found.getAsLong());
+        } else if (!isKnown && path.isRoot()) {
+            moveTo(revision + direction);
+        } else if ((direction < 0 || !isKnown) && log.hasOlder()) {
+            pendingStep = direction;
+            var _ = log.extendIfCheap();
+            publish("");
+        } else {
+            publish(page.text(direction < 0 ? "travel.noEarlier" : "travel.noLater", path));
+        }
+    }
+
+    void searchFurther() {
+        log.extend();
+        publish("");
+    }
+
+    @Override
+    public void close() {
+        following.unsubscribe();
+        stop();
+    }
+
+    private void open(long wanted, Duration quiet, Runnable opened) {
+        pendingStep = 0;
+        readRange(
+                quiet,
+                () -> {
+                    long asked = wanted > 0 ? wanted : Math.max(1, newest + wanted);
+                    revision = Math.clamp(asked, oldest, newest);
+                    notice = asked == revision
+                            ? ""
+                            : page.text(asked < oldest ? "travel.compacted" : "travel.future", asked, revision);
+                    if (revision != shown()) {
+                        cluster.readFrom(new KeySource.Past(revision, revisions.keysAt(revision)));
+                    }
+                    poll();
+                    opened.run();
+                },
+                failure -> {
+                    page.host().warn(page.context().failureMessages().apply(failure));
+                    revision = shown();
+                    poll();
+                });
+    }
+
+    private void poll() {
+        publish(notice);
+        if (revision > 0) {
+            readRange(COMPACTION_POLL, this::poll, _ -> poll());
+        }
+    }
+
+    private void readRange(Duration quiet, Runnable done, Consumer<EtcdException> failed) {
+        long known = oldest;
+        checking.request(
+                quiet,
+                () -> revisions.available(known),
+                range -> {
+                    oldest = range.oldest();
+                    newest = range.newest();
+                    done.run();
+                },
+                failed);
+    }
+
+    private long shown() {
+        return cluster.source() instanceof KeySource.Past past ? past.revision() : 0;
+    }
+
+    private void sourceChanged() {
+        if (cluster.source().isPast()) {
+            mark();
+        } else {
+            stop();
+            showMarks(Optional.empty());
+        }
+    }
+
+    private void stop() {
+        revision = 0;
+        checking.cancel();
+        marking.cancel();
+        log.clear();
+    }
+
+    private void logUpdated() {
+        mark();
+        if (pendingStep != 0) {
+            step(pendingStep);
+        }
+    }
+
+    private void mark() {
+        marking.cancel();
+        long since = shown();
+        if (log.hasChangesAfter(since)) {
+            List<KeyChange> known = List.copyOf(log.changes());
+            marking.run(
+                    () -> {
+                        ChangeMarks built = new ChangeMarks(since);
+                        known.forEach(built::accept);
+                        return built;
+                    },
+                    built -> {
+                        log.changes().listIterator(known.size()).forEachRemaining(built::accept);
+                        showMarks(Optional.of(built));
+                    });
+        } else if (newest - since <= KeyHistory.DEFAULT_REVISIONS) {
+            var _ = log.extendIfCheap();
+        }
+        showMarks(Optional.empty());
+    }
+
+    private void accept(List<WatchUpdate> updates) {
+        if (revision == 0) {
+            return;
+        }
+        for (WatchUpdate update : updates) {
+            if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * PastKeys.MAX_LOGGED_CHANGES) {
+                log.clear();
+                mark();
+            } else if (update instanceof WatchUpdate.Changed(Event event) && event.node() instanceof KeyEntry) {
+                KeyChange change = KeyChange.of(event);
+                newest = Math.max(newest, change.revision());
+                if (log.append(change)) {
+                    marks.ifPresent(shown -> shown.accept(change));
+                }
+            }
+        }
+        showMarks(marks);
+    }
+
+    private void showMarks(Optional<ChangeMarks> next) {
+        marks = next;
+        cluster.keys().showMarks(next.orElseGet(() -> new ChangeMarks(0)));
+        publish(notice);
+    }
+
+    private void publish(String newNotice) {
+        notice = newNotice;
+        boolean isShown = revision > 0 && revision == shown();
+        boolean canSearch = isShown
+                && revision >= oldest
+                && !log.isReading()
+                && (pendingStep != 0 || !log.hasChangesAfter(revision));
+        String message = revision < oldest
+                ? page.text("travel.compacted", revision, oldest)
+                : page.context().texts().join(notice, canSearch ? whyUnknown() : summary(isShown));
+        state.set(new State(revision, oldest, newest, isShown, message, canSearch));
+    }
+
+    private String whyUnknown() {
+        Texts texts = page.context().texts();
+        return texts.join(
+                texts.get(log.hasChangesAfter(revision) ? "travel.notFound" : "travel.unmarked"),
+                log.failure()
+                        .map(failure -> failure instanceof TooLargeException
+                                ? texts.get("travel.tooMany", PastKeys.MAX_LOGGED_CHANGES)
+                                : page.context().failureMessages().apply(failure))
+                        .or(() -> log.coverage().map(read -> CoverageTexts.message(read, texts)))
+                        .orElse(""));
+    }
+
+    private String summary(boolean isShown) {
+        if (!isShown || marks.isEmpty() || log.isReading()) {
+            return page.text("past.reading");
+        }
+        ChangeMarks.Tally all = marks.get().of(cluster.keys().top(), true);
+        return page.context()
+                .texts()
+                .join(
+                        revision == newest
+                                ? page.text("travel.hint")
+                                : page.text("travel.since", all.added(), all.changed(), all.deleted()),
+                        log.coverage().orElseThrow().isConfirmed() ? "" : page.text("past.unconfirmed"));
+    }
+}

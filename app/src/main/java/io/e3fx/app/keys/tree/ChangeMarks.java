@@ -1,0 +1,77 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.session.history.KeyChange;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The keys that were added, changed or deleted since a revision. Not thread-safe. */
+public final class ChangeMarks {
+
+    /** Numbers of keys. One that was added and deleted again is not counted. */
+    public record Tally(int added, int changed, int deleted) {
+        public static final Tally NONE = new Tally(0, 0, 0);
+
+        private Tally plus(Tally other, int sign) {
+            return new Tally(
+                    added + sign * other.added, changed + sign * other.changed, deleted + sign * other.deleted);
+        }
+    }
+
+    /** Per directory. Its own mark still counts all added keys. */
+    private static final int MAX_ADDED_ROWS = 500;
+
+    private final long revision;
+    private final Map<Bytes, Tally> keys = new HashMap<>();
+    private final Map<Key, Tally> directories = new HashMap<>();
+    private final Map<Key, Set<Key>> childrenWithAdditions = new HashMap<>();
+
+    public ChangeMarks(long revision) {
+        this.revision = revision;
+    }
+
+    /** The changes of one key must arrive oldest first. */
+    public void accept(KeyChange change) {
+        if (change.revision() <= revision) {
+            return;
+        }
+        Tally before = of(change.key(), false);
+        boolean existed = before.equals(Tally.NONE) ? !change.isCreate() : before.added() == 0;
+        int exists = change.isDelete() ? 0 : 1;
+        Tally after = existed ? new Tally(0, exists, 1 - exists) : new Tally(exists, 0, 0);
+        keys.put(change.key().bytes(), after);
+        Tally difference = after.plus(before, -1);
+        for (Key child = change.key(); !child.isRoot(); child = child.parent()) {
+            directories.merge(child.parent(), difference, (sum, more) -> sum.plus(more, 1));
+            if (!existed) {
+                Set<Key> siblings = childrenWithAdditions.computeIfAbsent(child.parent(), _ -> new TreeSet<>());
+                var _ = of(child, true).added() > 0 ? siblings.add(child) : siblings.remove(child);
+            }
+        }
+    }
+
+    public Tally of(Key path, boolean isDirectory) {
+        Tally own = keys.getOrDefault(path.bytes(), Tally.NONE);
+        return isDirectory ? own.plus(directories.getOrDefault(path, Tally.NONE), 1) : own;
+    }
+
+    /** Adds rows without values for the children that did not exist yet. */
+    Children withAdded(Key directory, Children listed) {
+        Children all = listed;
+        for (Key child : childrenWithAdditions.getOrDefault(directory, Set.of())) {
+            if (all.size() == listed.size() + MAX_ADDED_ROWS) {
+                break;
+            }
+            if (listed.indexOf(child) < 0) {
+                boolean isDirectory =
+                        directories.getOrDefault(child, Tally.NONE).added() > 0;
+                all = all.plus(new TreeEntry(child, isDirectory, "", false, Optional.empty(), 0, 0, 0));
+            }
+        }
+        return all;
+    }
+}

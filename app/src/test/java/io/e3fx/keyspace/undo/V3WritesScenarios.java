@@ -325,7 +325,7 @@ abstract class V3WritesScenarios {
     }
 
     @Test
-    void movesAKeyBelowItsOwnNameAndOntoTheNameOfADirectory() throws Exception {
+    void movesKeysWhoseNamesAreAlsoPrefixes() throws Exception {
         put("/a", "v");
         put("/d/k", "below");
 

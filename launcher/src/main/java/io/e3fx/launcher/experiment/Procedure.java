@@ -232,7 +232,7 @@ final class Procedure implements AutoCloseable {
         }
     }
 
-    /** Waits a moment, and returns whether hold time remains. */
+    /** Waits for one poll interval, and returns whether the fault should stay in place. */
     private boolean keepsHolding(Duration start) throws CancelledException, InterruptedException {
         pause(HOLD_POLL);
         return progress.since(start).compareTo(hold) < 0;

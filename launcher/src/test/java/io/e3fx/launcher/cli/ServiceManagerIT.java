@@ -37,7 +37,7 @@ class ServiceManagerIT {
     }
 
     @Test
-    void localMembersDoNotNotifyOnBehalfOfOwner() throws Throwable {
+    void childMembersDoNotNotifySystemd() throws Throwable {
         Path home = folder.resolve("home");
         ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         String address = folder.resolve("notify").toString();

@@ -113,7 +113,7 @@ class OrphanedMembersTest {
     }
 
     @Test
-    void commandKeepsDetachedMarkerAfterAllMembersWereKilled() throws Exception {
+    void failedStartLeavesAKilledClusterDetached() throws Exception {
         files.markDetached();
         member.destroyForcibly().waitFor();
 

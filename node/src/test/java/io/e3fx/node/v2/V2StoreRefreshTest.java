@@ -104,7 +104,7 @@ class V2StoreRefreshTest {
     }
 
     @Test
-    void successfulSwapKeepsValue() {
+    void conditionalRefreshKeepsValue() {
         keys.set("/a", "1");
         V2Condition holds = new V2Condition(Optional.of(Bytes.of("1")), 1);
         V2Condition fails = new V2Condition(Optional.of(Bytes.of("1")), 7);

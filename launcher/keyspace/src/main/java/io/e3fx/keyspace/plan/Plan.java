@@ -179,7 +179,7 @@ public record Plan(
         return (keyCount() > 0 ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).and(deleted);
     }
 
-    /** Counts the keys whose lease does not exist at the destination. Their copies get a TTL that no client renews. */
+    /** Counts the imported keys whose lease does not exist in this cluster. They get a TTL that no client renews. */
     public int unrenewedCount() {
         return switch (kind) {
             case MOVE, COPY, RESTORE -> 0;

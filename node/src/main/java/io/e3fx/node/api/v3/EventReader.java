@@ -45,7 +45,7 @@ final class EventReader {
      *
      * @param from the first revision; must not be compacted
      * @param revision the current revision
-     * @param catchesUp whether the response may contain several revisions
+     * @param catchesUp whether the watcher is behind, in which case one response may span several revisions
      */
     record Query(
             KeyRange keys, List<FilterType> filters, boolean withPrevKv, long from, long revision, boolean catchesUp) {}

@@ -54,7 +54,7 @@ class ArchitectureTest {
             keys.history: format keys.operations keys.tree page session.. ui ui.diff
             keys.importexport: format keys.operations keys.tree keys.undo page session.. ui ui.diff
             keys.operations: copyas keys.browser keys.editor keys.tree keys.undo page session.. ui v2
-            keys.search: format keys.operations keys.tree page session.. ui ui.text
+            keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text
             keys.tabs: keys.editor keys.tree page ui
             keys.tree: format session.. ui
             keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff ui.text

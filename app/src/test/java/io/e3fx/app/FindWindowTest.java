@@ -30,6 +30,8 @@ class FindWindowTest extends KitWindow {
         type("t");
         driver.press(KeyCode.ENTER);
         driver.expect("the value", () -> driver.value().equals("port=2") && !driver.isInTree("/app/two"));
+        driver.expect(
+                "the focus", () -> driver.robot().lookup(".editor").query().isFocusWithin());
         driver.choose(AppCommand.EDIT);
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("new");
@@ -90,6 +92,29 @@ class FindWindowTest extends KitWindow {
         driver.robot().clickOn("Regular expression");
         driver.settle();
         assertThat(status()).startsWith("Invalid regular expression");
+    }
+
+    @Test
+    void reportsAFailedSearch() {
+        for (int i = 0; i < 100; i++) {
+            cluster.traffic().refuseNext(SentRequest::isRead);
+        }
+        driver.choose(SearchTool.OPEN);
+        type("one");
+        assertThat(status()).startsWith("Search failed").doesNotContain("No matches");
+    }
+
+    @Test
+    void findsAndMarksKeysInThePast() {
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.advance(Duration.ofSeconds(1));
+        put("/app/one", "changed");
+        put("/app/only-now", "");
+        driver.choose(SearchTool.OPEN);
+        type("on");
+        driver.advance(Duration.ofSeconds(2));
+        assertThat(status()).isEqualTo("1 match in 3 keys.");
+        driver.expect("the mark", () -> driver.isUsable("#search-results .list-cell:filled .change-mark"));
     }
 
     private void type(String text) {

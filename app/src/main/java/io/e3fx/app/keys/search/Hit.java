@@ -18,7 +18,7 @@ import java.util.Optional;
 public record Hit(
         Key key, boolean isDirectory, String excerpt, Optional<Instant> expiration, long lease, long modRevision) {
 
-    /** The orders of the result list. */
+    /** The orders of the result list. Hits arrive in the first one. */
     enum Order {
         KEY,
         TTL,
@@ -27,7 +27,7 @@ public record Hit(
 
         Comparator<Hit> comparator() {
             return switch (this) {
-                case KEY -> Comparator.comparing(Hit::key);
+                case KEY -> (_, _) -> 0;
                 case TTL -> Comparator.comparing(hit -> hit.expiration().orElse(Instant.MAX));
                 case MODIFIED -> Comparator.comparingLong(Hit::modRevision).reversed();
                 case VALUE -> Comparator.comparing(Hit::excerpt);

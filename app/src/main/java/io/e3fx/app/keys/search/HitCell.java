@@ -1,5 +1,8 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.keys.browser.ChangeMark;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -17,12 +20,17 @@ final class HitCell extends ListCell<Hit> {
     private final Label badge = Nodes.label("", "badge");
     private final Label directory = Nodes.label("", "key-preview");
     private final Label excerpt = Nodes.label("", "search-excerpt");
-    private final Node content =
-            Nodes.column("search-hit", Nodes.row("find-row", glyph, name, Nodes.spacer(), badge), directory, excerpt);
+    private final ChangeMark mark;
+    private final Node content;
+    private final KeyTreeViewModel keys;
     private final Function<Hit, String> badgeText;
     private final Function<Hit, Icon> icon;
 
-    HitCell(Function<Hit, Icon> icon, Function<Hit, String> badgeText) {
+    HitCell(Page page, Function<Hit, Icon> icon, Function<Hit, String> badgeText) {
+        keys = page.cluster().keys();
+        mark = new ChangeMark(page.context().texts());
+        content = Nodes.column(
+                "search-hit", Nodes.row("find-row", glyph, name, Nodes.spacer(), mark, badge), directory, excerpt);
         this.icon = icon;
         this.badgeText = badgeText;
         setPrefWidth(0);
@@ -51,14 +59,10 @@ final class HitCell extends ListCell<Hit> {
             Nodes.show(directory, !hit.key().parent().isRoot());
             Nodes.show(excerpt, !hit.excerpt().isEmpty());
             Nodes.show(badge, !badge.getText().isEmpty());
-            setAccessibleText(String.join(
-                            " ",
-                            hit.isDirectory()
-                                    ? hit.key().prefix().toString()
-                                    : hit.key().toString(),
-                            hit.excerpt(),
-                            badge.getText())
-                    .strip());
+            String change = mark.show(keys.marks().of(hit.key(), hit.isDirectory()), hit.isDirectory());
+            String path = (hit.isDirectory() ? hit.key().prefix() : hit.key().bytes()).toString();
+            setAccessibleText(
+                    String.join(" ", path, hit.excerpt(), badge.getText()).strip() + change);
         }
     }
 }

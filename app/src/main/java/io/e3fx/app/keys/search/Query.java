@@ -5,6 +5,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Duration;
 import java.util.Optional;
@@ -111,7 +112,15 @@ record Query(Optional<TimedPattern> words, Place place, char separator, Filter f
      * directory would match too.
      */
     private boolean isInName(KeyNode node) {
-        String name = node.key().bytes().text();
+        return isInName(node, node.key().bytes().text())
+                || (node instanceof DirectoryNode
+                        && isInName(node, node.key().prefix().text()));
+    }
+
+    private boolean isInName(KeyNode node, String name) {
+        if (!words.orElseThrow().mayMatch(name)) {
+            return false;
+        }
         int last = name.lastIndexOf(separator, name.length() - 2) + 1;
         return on(node, name, matcher -> {
                     while (matcher.find()) {

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -12,11 +13,13 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import io.e3fx.client.kv.Scan;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /** Collects the keys that match a query, without retaining their values. Run once, by one thread; any thread may read the hits. */
 final class Search implements Scan.Sink {
@@ -66,8 +69,12 @@ final class Search implements Scan.Sink {
         this.progressed = progressed;
     }
 
+    /** The hits in key order, but the completions of a path before the keys below them. */
     List<Hit> hits() {
-        return List.copyOf(found.values());
+        int typed = prefix.map(Bytes::size).orElse(Integer.MAX_VALUE);
+        return found.values().stream()
+                .sorted(Comparator.comparing(hit -> hit.key().bytes().indexOf(query.separator(), typed) >= 0))
+                .toList();
     }
 
     long scannedKeys() {
@@ -93,7 +100,10 @@ final class Search implements Scan.Sink {
         Key parent = Key.of(start, query.separator()).parent();
         if (keys.revisions().isEmpty()) {
             return read(keys, () -> {
-                var _ = keys.list(parent, new V2Children());
+                if (known.directory(parent).isEmpty()) {
+                    var _ = keys.list(parent, new V2Children());
+                }
+                matchLoaded(known, parent, _ -> true);
                 return 0;
             });
         }
@@ -105,14 +115,18 @@ final class Search implements Scan.Sink {
                         .size());
         if (end instanceof End.FirstPage) {
             // One large directory may fill the page, but the tree may know its siblings.
-            known.directory(parent)
-                    .ifPresent(loaded -> loaded.children().forEach(child -> {
-                        if (child.isDirectory() && found.size() < MAX_HITS) {
-                            match(new DirectoryNode(child.key()));
-                        }
-                    }));
+            matchLoaded(known, parent, child -> child.isDirectory() && found.size() < MAX_HITS);
         }
         return end;
+    }
+
+    private void matchLoaded(KeyTree known, Key parent, Predicate<TreeEntry> isWanted) {
+        known.directory(parent)
+                .ifPresent(loaded -> loaded.children().forEach(child -> {
+                    if (isWanted.test(child) && child.key().bytes().startsWith(prefix.orElseThrow())) {
+                        add(new Hit(child.key(), child.isDirectory(), "", Optional.empty(), 0, child.modRevision()));
+                    }
+                }));
     }
 
     private End read(KeyAccess keys, Retries.Call<Integer> scan) throws EtcdException, InterruptedException {
@@ -165,13 +179,14 @@ final class Search implements Scan.Sink {
         Optional<Hit> match = prefix.isPresent()
                 ? prefix.filter(node.key().bytes()::startsWith).map(_ -> Hit.of(node, ""))
                 : query.hit(node);
-        if (match.isEmpty()) {
-            return;
-        }
+        match.ifPresent(this::add);
+    }
+
+    private void add(Hit hit) {
         if (found.size() >= MAX_HITS) {
             throw new LimitException(new End.Full());
         }
-        Hit hit = match.get();
+
         Hit other = found.put(hit.key(), hit);
         if (other != null && other.isDirectory() != hit.isDirectory()) {
             // As in the tree, so that an action on the key does not reach the keys below it.

@@ -8,6 +8,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.Key;
 import java.util.function.Predicate;
+import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -30,6 +31,8 @@ final class SearchStatus extends FlowPane {
         getChildren().add(status);
         model.resultsProperty().subscribe(now -> {
             status.setText(text(now) + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
+            // A late click on Stop must not hit the link that replaces it.
+            setAlignment(now.state() instanceof State.Running ? Pos.TOP_RIGHT : Pos.TOP_LEFT);
             Nodes.style(
                     status,
                     "field-problem",

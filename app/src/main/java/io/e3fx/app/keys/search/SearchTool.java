@@ -52,6 +52,8 @@ public final class SearchTool {
     private final char separator;
     /** Whether Enter was pressed before there was a result to open. */
     private boolean isOpenPending;
+    /** Whether a result was opened before its value could take the focus. */
+    private boolean isFocusPending;
 
     /** Creates the controls and registers their commands. */
     public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
@@ -86,6 +88,12 @@ public final class SearchTool {
             search(Trigger.TYPING);
         }));
         page.scope().add(model::close);
+        page.scope().watch(cluster.editor().stateProperty(), state -> {
+            isFocusPending &= state.shown().isPresent();
+            if (isFocusPending) {
+                page.context().background().mailbox().post(this::focusIfPending);
+            }
+        });
         commands.on(OPEN, () -> form.prompt(keys.top()))
                 .on(AppCommand.GO_TO, this::goTo)
                 .on(BELOW, () -> form.prompt(cluster.selectedDirectory()))
@@ -145,8 +153,8 @@ public final class SearchTool {
     }
 
     private void goTo() {
-        find("");
-        if (!bookmarks.pathsProperty().get().isEmpty()) {
+        form.prompt(keys.top());
+        if (form.input().isEmpty() && !bookmarks.pathsProperty().get().isEmpty()) {
             showBookmarks();
         }
     }
@@ -232,6 +240,14 @@ public final class SearchTool {
             view.select(hit);
         }
         commands.run(AppCommand.OPEN_IN_TAB);
+        isFocusPending = page.cluster().editor().stateProperty().get().shown().isEmpty();
+    }
+
+    private void focusIfPending() {
+        if (isFocusPending && list().isFocused()) {
+            commands.run(AppCommand.FOCUS_EDITOR);
+        }
+        isFocusPending = false;
     }
 
     private void escape(KeyEvent press) {

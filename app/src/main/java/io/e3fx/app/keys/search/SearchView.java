@@ -79,7 +79,8 @@ final class SearchView extends BorderPane {
         page.scope()
                 .add(page.cluster().keys().selectionProperty().subscribe((_, _) -> update(selection::clearSelection)));
         page.scope().onChange(() -> update(this::showHits), model.resultsProperty(), form.order());
-        form.order().subscribe((_, _) -> list.refresh());
+        form.order().subscribe((_, _) -> refreshCells());
+        page.scope().add(page.cluster().keys().subscribe((_, _) -> refreshCells()));
         ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> isTimed());
         FlowPane actions = new FlowPane(
                 Nodes.shownWhen(
@@ -181,6 +182,7 @@ final class SearchView extends BorderPane {
 
     private HitCell cell() {
         HitCell cell = new HitCell(
+                page,
                 hit -> model.state() instanceof State.Bookmarks
                         ? Icon.STAR
                         : hit.isDirectory() ? Icon.DIRECTORY : Icon.KEY,
@@ -194,9 +196,7 @@ final class SearchView extends BorderPane {
     }
 
     private Button action(String name, AppCommand needed, Runnable action) {
-        Button button = new Button(page.text("search." + name));
-        button.setId("search-" + name);
-        button.getStyleClass().add(Styles.SMALL);
+        Button button = page.controls("search").named(name, new Button(), Styles.SMALL);
         button.setOnAction(_ -> action.run());
         page.scope()
                 .onChange(
@@ -260,6 +260,10 @@ final class SearchView extends BorderPane {
 
     private void tick() {
         model.tick(page.context().clock().instant());
+        refreshCells();
+    }
+
+    private void refreshCells() {
         for (Node node : list.lookupAll(".list-cell")) {
             if (node instanceof HitCell cell) {
                 cell.refresh();

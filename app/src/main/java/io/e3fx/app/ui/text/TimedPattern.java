@@ -1,6 +1,7 @@
 package io.e3fx.app.ui.text;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -30,7 +31,11 @@ public final class TimedPattern {
 
     private final Pattern pattern;
 
-    private TimedPattern(Pattern pattern) {
+    /** The query in lower case if it is literal ASCII, and otherwise empty. */
+    private final String literal;
+
+    private TimedPattern(Pattern pattern, String literal) {
+        this.literal = literal;
         this.pattern = pattern;
     }
 
@@ -43,7 +48,13 @@ public final class TimedPattern {
         int flags = Pattern.MULTILINE
                 | (kind == Kind.WORDS ? Pattern.LITERAL : 0)
                 | (caseRule == Case.IGNORED ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0);
-        return new TimedPattern(Pattern.compile(query, flags));
+        boolean isPlain = kind == Kind.WORDS && query.chars().allMatch(c -> c <= Byte.MAX_VALUE);
+        return new TimedPattern(Pattern.compile(query, flags), isPlain ? query.toLowerCase(Locale.ROOT) : "");
+    }
+
+    /** Rules out most short texts far faster than a matcher. */
+    public boolean mayMatch(String text) {
+        return text.toLowerCase(Locale.ROOT).contains(literal);
     }
 
     /** Applies the function to a matcher for the text; absent if matching was aborted. */

@@ -127,7 +127,8 @@ class SearchViewModelTest {
     void completesTypedPath(ApiVersion api) {
         use(api);
         keys.putAll(Map.of("/app/data/one", "", "/app/date", "", "/apple", "", "/b/app", ""));
-        assertThat(type("/ap")).startsWith("/app").endsWith("/apple");
+        assertThat(type("/ap")).startsWith("/app", "/apple");
+        assertThat(type("data/")).containsExactly("/app/data");
         assertThat(type("/app/data/")).containsExactly("/app/data/one");
         assertThat(type("app/DAT")).containsExactly("/app/data", "/app/date");
         assertThat(type("/gone/x")).isEmpty();
@@ -211,6 +212,19 @@ class SearchViewModelTest {
         watch(keys.delete("/old"));
         assertThat(found()).containsExactly("/old");
         assertThat(type("ol")).containsExactly("/old");
+    }
+
+    @Test
+    void dropsExpiredHits() {
+        use(ApiVersion.V2);
+        keys.put("/soon", "", Duration.ofMinutes(1));
+        keys.put("/tomorrow", "", Duration.ofDays(1));
+        Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY);
+        search(new SearchInput(Key.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, hour));
+        deliverHits();
+        assertThat(found()).containsExactly("/soon");
+        watch(keys.expire("/soon"));
+        assertThat(found()).isEmpty();
     }
 
     @Test

@@ -217,6 +217,26 @@ class OneTabWindowTest extends KitWindow {
         driver.robot().interact(() -> driver.workspace().run(command));
     }
 
+    @Test
+    void showsCountsInTheTabTheTableAndItsFooter() {
+        List.of("/app/a/1", "/app/a/2", "/app/b/1", "/top").forEach(key -> put(key, "v"));
+        connect();
+        driver.reveal("/app");
+
+        driver.expect(
+                "the counts",
+                () -> driver.shows("4 keys")
+                        && driver.shows("2 keys")
+                        && driver.shows("3 keys in total \u00b7 2 directories at this level"));
+
+        driver.click(".clusters > .tab-header-area .tab");
+        put("/app/a/3", "v");
+        kit.clock().advance(Duration.ofSeconds(10));
+        driver.expect("no recount in the background", () -> driver.shows("~4 keys"));
+        driver.click("#key-total");
+        driver.expect("the recount", () -> driver.shows("5 keys"));
+    }
+
     private boolean showsCounts(int v3, int v2) {
         return driver.shows("v3 \u00b7 " + v3) && driver.shows("v2 \u00b7 " + v2);
     }

@@ -1,6 +1,14 @@
 package io.e3fx.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import com.google.protobuf.ByteString;
+import io.e3fx.app.keys.browser.LinesPane;
 import io.e3fx.app.keys.events.EventsTool;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
@@ -15,11 +23,14 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.messages.TxnRequest;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -27,16 +38,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import javafx.application.Platform;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
+import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Benchmarks the whole app on a real member: 100,000 keys (one directory in v2, ten in v3), then 1,000 changes per
@@ -79,6 +96,98 @@ class WindowBenchmark {
         driver.close();
         client.close();
         member.close();
+    }
+
+    /** The goal is twice the time of etcdctl's first page, plus 200 ms. Each time is the median of five. */
+    @Test
+    @EnabledIf("io.e3fx.app.OneMember#isEtcdInstalled")
+    void millionKeysOnRealEtcd() throws Exception {
+        member.close();
+        member = OneMember.ofEtcdWithoutV2(Files.createTempDirectory(home, "etcd"), "--max-txn-ops=1000")
+                .awaitServing();
+        V3Client v3 = new V3Client(Endpoint.parseList(member.url()), ClientOptions.defaults());
+        client = v3;
+        for (int first = 0; first < 1_000_000; first += 1_000) {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            for (int number = first; number < first + 1_000; number++) {
+                txn.addSuccessBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8(key(number)));
+            }
+            var _ = v3.calls().call(V3Method.TXN, txn.build());
+        }
+        ConnectionSettings access = ConnectionSettings.of(client.endpoints()).with(ApiVersion.V3);
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.await("the total", LONG, () -> driver.shows("1,000,000 keys"));
+        KeyTreeViewModel tree = FxExtension.onFx(() -> driver.workspace().keys());
+        LinesPane rows = driver.robot().lookup("#key-tree").query();
+        Key big = Key.of("/big");
+        Runnable forget = () -> {
+            tree.close(big);
+            tree.startOver(driver.workspace().cluster().access(), false);
+        };
+
+        TextField find = driver.robot().lookup("#search-words").query();
+        Runnable clear = () -> {
+            find.clear();
+            driver.workspace().run(AppCommand.REFRESH);
+        };
+        assertAll(
+                () -> compare(
+                        "first rows",
+                        "/big/",
+                        forget,
+                        () -> tree.open(big),
+                        () -> rows.cells().size() > 10),
+                () -> compare(
+                        "first match",
+                        "/big/key5",
+                        clear,
+                        () -> find.setText("/big/key5"),
+                        () -> find.getScene().lookup("#search-results") instanceof ListView<?> hits
+                                && !hits.getItems().isEmpty()));
+    }
+
+    private void compare(String what, String prefix, Runnable reset, Runnable action, BooleanSupplier isShown)
+            throws Exception {
+        long[] etcdctlMillis = new long[5];
+        long[] appMillis = new long[5];
+        for (int round = 0; round < 5; round++) {
+            driver.robot().interact(reset);
+            driver.await(
+                    "the counts",
+                    LONG,
+                    () -> !isShown.getAsBoolean()
+                            && driver.workspace()
+                                    .keys()
+                                    .counts()
+                                    .of(TreeEntry.directory(Key.of("/big"), 0))
+                                    .isPresent());
+            long start = System.nanoTime();
+            Process etcdctl = new ProcessBuilder(
+                            "etcdctl",
+                            "--endpoints=" + member.url(),
+                            "get",
+                            prefix,
+                            "--prefix",
+                            "--keys-only",
+                            "--limit=500")
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            assertThat(etcdctl.waitFor()).isZero();
+            etcdctlMillis[round] = (System.nanoTime() - start) / 1_000_000;
+            start = System.nanoTime();
+            Platform.runLater(action);
+            WaitForAsyncUtils.waitFor(
+                    1,
+                    TimeUnit.MINUTES,
+                    () -> WaitForAsyncUtils.asyncFx(isShown::getAsBoolean).get());
+            appMillis[round] = (System.nanoTime() - start) / 1_000_000;
+        }
+        driver.robot().interact(reset);
+        System.out.printf(
+                "%s: app %s ms, etcdctl %s ms%n", what, Arrays.toString(appMillis), Arrays.toString(etcdctlMillis));
+        Arrays.sort(appMillis);
+        Arrays.sort(etcdctlMillis);
+        assertThat(appMillis[2]).as(what).isLessThanOrEqualTo(2 * etcdctlMillis[2] + 200);
     }
 
     @Test

@@ -54,6 +54,11 @@ final class GuardedKeys implements KeyAccess {
     }
 
     @Override
+    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+        return keys.countBelow(directory);
+    }
+
+    @Override
     public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         List<KeyEntry> nodes = keys.readAll(wanted);
         nodes.forEach(guard::observe);

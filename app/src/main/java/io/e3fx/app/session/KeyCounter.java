@@ -11,13 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * Keeps a keyspace's key count up to date with little load on the cluster. It recounts only after a change, and waits
+ * Keeps the key count of a keyspace that is not open up to date. It recounts only after a change, and waits
  * between counts for a multiple of the last count's duration. Used by one thread.
  */
-final class KeyCounter {
+public final class KeyCounter {
 
     private static final int MIN_PAUSE_FACTOR = 10;
     private static final int MAX_PAUSE_FACTOR = 1000;
@@ -42,14 +41,11 @@ final class KeyCounter {
     /**
      * Sends any requests that are due.
      *
-     * @param watchedIndex the revision of the last create or delete that a watch reported; if empty, the cluster is
-     *     probed for changes
      * @return the count; empty until the first count succeeds
      */
-    Optional<KeyCount> update(OptionalLong watchedIndex) throws EtcdException, InterruptedException {
-        changedIndex = Math.max(changedIndex, watchedIndex.orElse(0));
+    Optional<KeyCount> update() throws EtcdException, InterruptedException {
         try {
-            if (watchedIndex.isEmpty() && !isOutdated() && isDue(nextProbe)) {
+            if (!isOutdated() && isDue(nextProbe)) {
                 probe();
             }
             if (isOutdated() && isDue(nextCount)) {
@@ -91,10 +87,9 @@ final class KeyCounter {
      * Larger keyspaces get a longer pause: counting many keys blocks etcd's index, whereas a small count is mostly
      * network latency.
      */
-    private static int pauseFactor(KeyCount last) {
-        return last.precision() == KeyCount.Precision.AT_LEAST
-                ? BOUNDED_PAUSE_FACTOR
-                : Math.clamp(last.keys() / KEYS_PER_PAUSE_FACTOR, MIN_PAUSE_FACTOR, MAX_PAUSE_FACTOR);
+    public static int pauseFactor(KeyCount last) {
+        int min = last.precision() == KeyCount.Precision.AT_LEAST ? BOUNDED_PAUSE_FACTOR : MIN_PAUSE_FACTOR;
+        return Math.clamp(last.keys() / KEYS_PER_PAUSE_FACTOR, min, MAX_PAUSE_FACTOR);
     }
 
     private Instant afterPause(Instant start, int factor) {

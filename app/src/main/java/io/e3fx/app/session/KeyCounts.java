@@ -36,7 +36,7 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
         return new KeyCounts(next);
     }
 
-    KeyCounts with(ApiVersion api, Optional<KeyCount> count) {
+    public KeyCounts with(ApiVersion api, Optional<KeyCount> count) {
         Map<ApiVersion, Optional<KeyCount>> next = new HashMap<>(served);
         next.put(api, count);
         return new KeyCounts(next);

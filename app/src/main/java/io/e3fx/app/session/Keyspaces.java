@@ -13,7 +13,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
@@ -21,16 +20,14 @@ import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
  * Manages the v2 and v3 keyspaces of one cluster: creates their sessions, detects which APIs the cluster serves, and
- * counts their keys. Only the displayed session polls the members, and it shares the results with the other session.
+ * counts the keys of the one that is not open. Only the displayed session polls the members, and it shares the results with the other session.
  * Thread-safe.
  */
 public final class Keyspaces implements AutoCloseable {
@@ -46,6 +43,7 @@ public final class Keyspaces implements AutoCloseable {
     private volatile ApiVersion shown = ApiVersion.V3;
     private KeyCounts counts = KeyCounts.NONE;
     private boolean isClosed;
+    private volatile boolean isHidden;
 
     /**
      * Does not connect yet.
@@ -75,6 +73,11 @@ public final class Keyspaces implements AutoCloseable {
         opened.forEach((each, keyspace) -> keyspace.session.setPolling(each == api));
     }
 
+    /** While hidden, only the first count is made, which detects the API. */
+    public void setHidden(boolean isNowHidden) {
+        isHidden = isNowHidden;
+    }
+
     /** The {@link KeyspaceSession#clusterId} of a keyspace, which need not be open. */
     public Optional<String> clusterId(ApiVersion api) {
         return Optional.ofNullable(opened.get(shown)).flatMap(keyspace -> keyspace.session.clusterId(api));
@@ -102,9 +105,11 @@ public final class Keyspaces implements AutoCloseable {
     /** Starts counting a keyspace's keys, unless a counter is already running or the API is known to be disabled. */
     private synchronized void startCounting(ApiVersion api, Opened trigger) {
         Thread running = counters.get(api);
-        if (!isClosed && !disabled.contains(api) && (running == null || !running.isAlive())) {
-            ConnectionSettings access =
-                    opened.getOrDefault(api, trigger).session.access();
+        if (!isClosed
+                && !opened.containsKey(api)
+                && !disabled.contains(api)
+                && (running == null || !running.isAlive())) {
+            ConnectionSettings access = trigger.session.access();
             counters.put(api, access.scheduler().start("key-count-" + api, () -> count(access.with(api))));
         }
     }
@@ -121,10 +126,13 @@ public final class Keyspaces implements AutoCloseable {
             useEndpoints(client);
             // Connect and log in first, so that this time is not measured as part of a count.
             var _ = client.newestIndex(access.start());
-            while (true) {
-                useEndpoints(client);
-                update(api, counter);
+            update(api, counter);
+            while (!opened.containsKey(api)) {
                 access.scheduler().sleep(TICK);
+                if (!isHidden) {
+                    useEndpoints(client);
+                    update(api, counter);
+                }
             }
         } catch (RejectedException _) {
             report(api, Optional.empty());
@@ -141,10 +149,8 @@ public final class Keyspaces implements AutoCloseable {
     }
 
     private void update(ApiVersion api, KeyCounter counter) throws EtcdException, InterruptedException {
-        Opened keyspace = opened.get(api);
-        OptionalLong watched = keyspace == null ? OptionalLong.empty() : OptionalLong.of(keyspace.changedIndex.get());
         try {
-            report(api, counter.update(watched));
+            report(api, counter.update());
         } catch (UnavailableException _) {
             // Keep the last count. The page reports the outage.
             served(api);
@@ -181,7 +187,6 @@ public final class Keyspaces implements AutoCloseable {
 
         private final Session session;
         private final Consumer<? super LoggedRequest> requests;
-        private final AtomicLong changedIndex = new AtomicLong();
         private volatile boolean isLive;
 
         Opened(
@@ -200,18 +205,11 @@ public final class Keyspaces implements AutoCloseable {
         private void observe(WatchUpdate update) {
             ApiVersion api = session.access().api();
             switch (update) {
-                case WatchUpdate.Changed(Event event) -> {
-                    if (event.isDelete() || event.prevNode().isEmpty()) {
-                        changedIndex.accumulateAndGet(event.revision(), Math::max);
-                    }
-                }
-                case WatchUpdate.Reload reload -> changedIndex.set(reload.etcdIndex());
-                case WatchUpdate.CatchingUp _ -> {}
+                case WatchUpdate.Changed _, WatchUpdate.Reload _, WatchUpdate.CatchingUp _ -> {}
                 case WatchUpdate.Live _ -> {
                     isLive = true;
                     disabled.remove(api);
                     served(api);
-                    startCounting(api, this);
                     startCounting(api.other(), this);
                 }
                 case WatchUpdate.Stale stale -> {

@@ -8,6 +8,7 @@ import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.List;
@@ -137,6 +138,7 @@ final class ClusterTabs implements AutoCloseable {
             tab.setOnClosed(_ -> closeContent(tab));
             tab.setUserData(new Place(access.identity(), connection));
             tab.setContent(pages.get());
+            showTotal(tab);
             pane.getTabs().add(tab);
         }
         pages(tab).orElseThrow().show(access.api());
@@ -158,6 +160,7 @@ final class ClusterTabs implements AutoCloseable {
         tab.setGraphic(new IconView(Icon.SAVE));
         tab.setOnClosed(_ -> closeContent(tab));
         tab.setUserData(place);
+        showTotal(tab);
         pane.getTabs().add(tab);
         pane.getSelectionModel().select(tab);
     }
@@ -207,6 +210,13 @@ final class ClusterTabs implements AutoCloseable {
     @Override
     public void close() {
         pane.getTabs().forEach(ClusterTabs::closeContent);
+    }
+
+    private static void showTotal(Tab tab) {
+        Node icon = tab.getGraphic();
+        tab.contentProperty()
+                .subscribe(_ ->
+                        pages(tab).ifPresent(pages -> tab.setGraphic(Nodes.row("tab-marks", icon, pages.total()))));
     }
 
     private void close(Tab tab) {

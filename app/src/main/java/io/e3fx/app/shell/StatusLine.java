@@ -25,7 +25,6 @@ final class StatusLine {
     private final Label word = Nodes.label("", "status-word");
     private final Label endpoint = Nodes.label("", "status-text");
     private final Label etcdIndex = Nodes.label("", "status-text");
-    private final Label keys = Nodes.label("", "status-text");
     private final Label drafts = Nodes.label("", "status-text");
     private Optional<ConnectionStatus.State> shownState = Optional.empty();
 
@@ -39,7 +38,7 @@ final class StatusLine {
         HBox left = new HBox(light, word, endpoint);
         left.setAlignment(Pos.CENTER_LEFT);
         left.getStyleClass().add("status-group");
-        HBox right = new HBox(drafts, keys, etcdIndex);
+        HBox right = new HBox(drafts, etcdIndex);
         right.setAlignment(Pos.CENTER_RIGHT);
         right.getStyleClass().add("status-group");
         bar.getLeftItems().add(left);
@@ -56,7 +55,6 @@ final class StatusLine {
         Nodes.show(endpoint, workspace.isPresent() && !isSnapshot);
         Nodes.show(light, !isSnapshot);
         Nodes.show(etcdIndex, workspace.isPresent());
-        Nodes.show(keys, workspace.isPresent());
         if (workspace.isEmpty()) {
             light(Optional.empty());
             word.setText(texts.get("status.none"));
@@ -98,8 +96,7 @@ final class StatusLine {
         etcdIndex.setText(texts.get(
                 "status.etcdIndex",
                 Texts.number(memberData.map(MemberData::revision).orElse(status.etcdIndex()))));
-        keys.setText(texts.get(
-                "status.keys", workspace.get().keys().treeProperty().get().keyCount()));
+
         int draftCount = workspace.get().editor().draftKeys().size();
         drafts.setText(texts.get("status.drafts", draftCount));
         Nodes.show(drafts, draftCount > 0);

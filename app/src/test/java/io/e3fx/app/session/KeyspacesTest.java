@@ -27,7 +27,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -60,7 +59,7 @@ class KeyspacesTest {
         KeyspaceSession session = open(keyspaces(), access);
         advancePolls(POLL_V3);
         assertThat(requests("/v2/keys")).isEqualTo(3);
-        assertThat(counts.of(ApiVersion.V3)).isPresent();
+        assertThat(counts.serves(ApiVersion.V3)).isTrue();
 
         session.reconnect();
         advancePolls(POLL_V3);
@@ -85,21 +84,22 @@ class KeyspacesTest {
     }
 
     @Test
-    void updatingWatchedKeysDoesNotTriggerRecount() throws Exception {
-        ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
-        ClusterClient writer = client(access);
-        put(writer, "/a");
-        open(keyspaces(), access);
+    void countsOnlyTheUnopenedKeyspaceAndNotWhileHidden() throws Exception {
+        ConnectionSettings access = access(MemberFlags.DEFAULT);
+        Keyspaces keyspaces = keyspaces();
+        open(keyspaces, access);
         advancePolls(POLL_V3);
-        assertThat(counts.of(ApiVersion.V3)).isEqualTo(count(1, Precision.EXACT));
 
-        put(writer, "/a");
+        keyspaces.setHidden(true);
+        put(client(access.with(ApiVersion.V2)), "/a");
+        long before = requests("/v2/keys");
         advancePolls(POLL_V3);
-        assertThat(v3Counts()).isEqualTo(1);
+        assertThat(requests("/v2/keys")).isEqualTo(before);
 
-        put(writer, "/b");
+        keyspaces.setHidden(false);
         advancePolls(POLL_V3);
-        assertThat(counts.of(ApiVersion.V3)).isEqualTo(count(2, Precision.EXACT));
+        assertThat(counts.of(ApiVersion.V2)).isEqualTo(count(1, Precision.EXACT));
+        assertThat(v3Counts()).isZero();
     }
 
     @Test
@@ -112,15 +112,15 @@ class KeyspacesTest {
         });
         ClusterClient client = closeLater(Clients.open(access, access.options().withListener(eachTakesASecond)));
         KeyCounter counter = new KeyCounter(client, access.start(), () -> now);
-        assertThat(counter.update(OptionalLong.empty())).isEqualTo(count(0, Precision.EXACT));
+        assertThat(counter.update()).isEqualTo(count(0, Precision.EXACT));
 
         put(writer, "/a");
-        assertThat(counter.update(OptionalLong.of(2))).isEqualTo(count(0, Precision.OUTDATED));
+        assertThat(counter.update()).isEqualTo(count(0, Precision.OUTDATED));
         now = now.plusSeconds(20);
-        assertThat(counter.update(OptionalLong.empty())).isEqualTo(count(1, Precision.EXACT));
+        assertThat(counter.update()).isEqualTo(count(1, Precision.EXACT));
 
         now = now.plusSeconds(3600);
-        assertThat(counter.update(OptionalLong.empty())).isEqualTo(count(1, Precision.EXACT));
+        assertThat(counter.update()).isEqualTo(count(1, Precision.EXACT));
         assertThat(v3Counts()).isEqualTo(2);
     }
 
@@ -164,10 +164,8 @@ class KeyspacesTest {
             admin.accounts().apply(change);
         }
 
-        open(keyspaces(), access.as(ann, Accounts.UNKNOWN));
-
-        advancePolls(POLL_V3);
-        assertThat(counts.of(ApiVersion.V3)).isEqualTo(count(1, Precision.EXACT));
+        assertThat(client(access.as(ann, Accounts.UNKNOWN)).count(Key.ROOT).value())
+                .isEqualTo(new KeyCount(1, Precision.AT_LEAST));
     }
 
     private Keyspaces keyspaces() {

@@ -74,6 +74,11 @@ public abstract class RecordedKeys implements KeyAccess {
     }
 
     @Override
+    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+        return delegate().countBelow(directory);
+    }
+
+    @Override
     public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return delegate().readAll(wanted);
     }

@@ -5,6 +5,8 @@ import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.RowPreviews;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
@@ -15,8 +17,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -92,10 +96,8 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         HBox footer = new HBox(summary);
         footer.getStyleClass().add("pane-footer");
         setTop(new VBox(header));
-        table = new ChildTable(texts, clock, actions::open, model.previews()::complete);
-        subscriptions.add(model.previews()
-                .add(new RowPreviews.Viewport(
-                        () -> table.showingCells().stream().flatMap(row -> row.entry().stream()), table::refresh)));
+        table = new ChildTable(texts, clock, actions::open, this::complete);
+        subscriptions.add(model.previews().add(new RowPreviews.Viewport(this::visible, this::refresh)));
         VBox.setVgrow(table, Priority.ALWAYS);
         columnHeader = new ColumnHeader(table, columns, texts);
         subscriptions.add(columnHeader.follow());
@@ -105,11 +107,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Ticker ticking = new Ticker(clock, TICK, table::tick);
         ticking.play();
         subscriptions.add(ticking::stop);
-        subscriptions.add(model.subscribe((directories, _) -> {
-            if (shown.filter(directories::contains).isPresent()) {
-                refresh();
-            }
-        }));
+        subscriptions.add(model.subscribe((_, _) -> refresh()));
     }
 
     public void show(Key directory) {
@@ -149,21 +147,70 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.close();
     }
 
+    /** A directory shows its count in place of a value. */
+    private TreeEntry complete(TreeEntry row) {
+        return model.counts()
+                .of(row)
+                .map(count -> row.with(CountTexts.keys(count, texts), row.lease(), row.expiration()))
+                .orElseGet(() -> model.previews().complete(row));
+    }
+
+    /** The visible rows, and the directory itself for the footer's count. */
+    private Stream<TreeEntry> visible() {
+        List<ChildRow> rows = table.showingCells();
+        return Stream.concat(
+                shown.filter(_ -> !rows.isEmpty()).map(path -> TreeEntry.directory(path, 0)).stream(),
+                rows.stream().flatMap(row -> row.entry().stream()));
+    }
+
     private void refresh() {
-        Optional<KeyTree.Directory> loaded =
-                shown.flatMap(path -> model.treeProperty().get().directory(path));
-        Children now = loaded.map(KeyTree.Directory::children).orElse(Children.none());
-        summary.setText(texts.get("directory.summary", now.keyCount(), now.directoryCount()));
+        shown.ifPresent(this::refresh);
+    }
+
+    private void refresh(Key directory) {
+        Children now = model.treeProperty()
+                .get()
+                .listed(directory)
+                .map(KeyTree.Directory::children)
+                .orElse(Children.none());
+        Optional<TreeRow> status = model.status(directory);
+        summary.setText(now.isEmpty() ? "" : summary(directory, now, status));
         table.setMarks(model.marks());
         table.show(now);
         Nodes.show(children, !now.isEmpty());
         Nodes.show(empty, now.isEmpty());
-        if (loaded.isPresent()) {
-            empty.display(
-                    Icon.DIRECTORY_OPEN, texts.get("directory.empty.title"), texts.get("directory.empty.sentence"));
-        } else {
-            empty.display(Icon.STARTING, texts.get("tree.loading"), "");
+        if (now.isEmpty()) {
+            status.ifPresentOrElse(
+                    this::explain,
+                    () -> empty.display(
+                            Icon.DIRECTORY_OPEN,
+                            texts.get("directory.empty.title"),
+                            texts.get("directory.empty.sentence")));
         }
+    }
+
+    private void explain(TreeRow status) {
+        empty.display(
+                status instanceof TreeRow.Loading ? Icon.STARTING : Icon.INFO,
+                describe(status),
+                status instanceof TreeRow.Unreadable unreadable ? unreadable.problem() : "");
+    }
+
+    private String describe(TreeRow status) {
+        boolean isStopped = status instanceof TreeRow.Unreadable
+                || status.equals(new TreeRow.Nothing(status.path(), TreeRow.Reason.CANCELLED));
+        return isStopped ? texts.get("directory.incomplete") : KeyCell.title(status, texts);
+    }
+
+    private String summary(Key directory, Children listed, Optional<TreeRow> status) {
+        Optional<String> total =
+                model.counts().of(TreeEntry.directory(directory, 0)).map(count -> CountTexts.keys(count, texts));
+        if (status.isEmpty() && listed.directoryCount() == 0) {
+            return total.orElse("");
+        }
+        String level = status.map(this::describe)
+                .orElseGet(() -> texts.get("directory.summary", listed.keyCount(), listed.directoryCount()));
+        return total.map(keys -> texts.get("directory.total", keys, level)).orElse(level);
     }
 
     private void withShown(Consumer<Key> action) {

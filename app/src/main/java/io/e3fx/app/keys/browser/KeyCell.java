@@ -9,6 +9,7 @@ import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.text.Durations;
@@ -76,6 +77,8 @@ final class KeyCell extends HBox {
         TreeEntry complete(TreeEntry entry);
 
         ChangeMarks marks();
+
+        Optional<KeyCount> count(TreeEntry entry);
     }
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
@@ -221,21 +224,26 @@ final class KeyCell extends HBox {
 
     private void showNode(TreeLine now, TreeRow.Node row, TreeEntry entry) {
         String shownName = now.depth() == 0 ? entry.key().toString() : entry.name();
-        String end = row.count().isPresent() ? Texts.number(row.count().getAsInt()) : "";
+        Optional<KeyCount> count = host.count(entry);
+        String end = count.map(known -> CountTexts.number(known, texts)).orElse("");
         String time = "";
         if (entry.expiration().isPresent()) {
             time = Durations.text(
                     Duration.between(clock.instant(), entry.expiration().orElseThrow()));
         }
         showName(shownName);
-        preview.setText(entry.valuePreview());
-        badge.setText(entry.hasUnknownTtl() ? texts.get("details.lease") : time.isEmpty() ? end : time);
+        preview.setText(row.status().map(status -> title(status, texts)).orElse(entry.valuePreview()));
+        badge.setText(
+                entry.hasUnknownTtl()
+                        ? texts.get("details.lease")
+                        : end.isEmpty() || time.isEmpty() ? end + time : end + " \u00b7 " + time);
         Nodes.show(badge, !badge.getText().isEmpty());
         setAccessibleText(texts.get(
                         "tree.line.accessible",
                         texts.get(kind(now.state())),
                         shownName,
-                        end.isEmpty() ? "" : texts.get("tree.line.count", end),
+                        count.map(known -> texts.get("tree.line.count", CountTexts.keys(known, texts)))
+                                .orElse(""),
                         accessibleTtl(texts, entry, time),
                         host.isHidden(entry.key()) ? texts.get("tree.line.hidden") : "",
                         texts.get("tree.line.level", now.depth() + 1),
@@ -261,8 +269,8 @@ final class KeyCell extends HBox {
         };
     }
 
-    private void showPlaceholder(TreeRow row) {
-        String title = switch (row) {
+    static String title(TreeRow row, Texts texts) {
+        return switch (row) {
             case TreeRow.Loading loading
             when loading.bytes() > 0 ->
                 texts.get("tree.loading.progress", Texts.number(loading.children()), loading.bytes() / 1e6);
@@ -277,6 +285,10 @@ final class KeyCell extends HBox {
             case TreeRow.Unreadable _ -> texts.get("tree.unreadable");
             case TreeRow.Node node -> node.entry().name();
         };
+    }
+
+    private void showPlaceholder(TreeRow row) {
+        String title = title(row, texts);
         String rest = row instanceof TreeRow.Unreadable(var _, String problem) ? problem : "";
         showName(title);
         preview.setText(rest);

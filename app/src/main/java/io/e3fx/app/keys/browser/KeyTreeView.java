@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -271,6 +272,11 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         @Override
         public TreeEntry complete(TreeEntry entry) {
             return model.previews().complete(entry);
+        }
+
+        @Override
+        public Optional<KeyCount> count(TreeEntry entry) {
+            return model.counts().of(entry);
         }
 
         @Override

@@ -70,7 +70,10 @@ final class TreeKeyBindings {
                 model.selectLine(line(index).id(), KeyTreeViewModel.SelectMode.TOGGLE);
                 yield true;
             }
-            case ESCAPE -> model.cancel(line(index).row().path());
+            case ESCAPE ->
+                model.cancel(line(index).key())
+                        || (model.status(line(index).key().parent()).isPresent()
+                                && model.cancel(line(index).key().parent()));
             default -> false;
         };
     }

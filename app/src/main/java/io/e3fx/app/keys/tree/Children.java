@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The entries of one directory in display order: directories first, then keys, each sorted by name. Size and index
@@ -81,10 +80,6 @@ public final class Children {
         return new Children(directories.minus(key), keys.minus(key));
     }
 
-    Children filter(Predicate<TreeEntry> isWanted) {
-        return new Children(directories.filter(isWanted), keys.filter(isWanted));
-    }
-
     /** Returns the hidden children of the directory, which are adjacent in sort order. */
     List<TreeEntry> hidden(Key directory) {
         Key first = directory.child("_");
@@ -98,11 +93,6 @@ public final class Children {
     public void forEach(Consumer<? super TreeEntry> action) {
         directories.forEach(action);
         keys.forEach(action);
-    }
-
-    /** Whether any entry has an expiration time. */
-    boolean hasExpirations() {
-        return directories.hasExpirations() || keys.hasExpirations();
     }
 
     /** Visits the entries that expired before the given time. */

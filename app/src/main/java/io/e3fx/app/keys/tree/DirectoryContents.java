@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Decides what to show under an expanded directory: its children or a placeholder row.
+ * Decides what to show under an expanded directory: its children and a placeholder row.
  * Confined to the FX thread.
  */
 final class DirectoryContents {
@@ -28,7 +28,7 @@ final class DirectoryContents {
         this.loads = loads;
     }
 
-    /** Shows a placeholder row instead of the directory's children. */
+    /** Shows a placeholder row after the children that are known. */
     void placeholder(Key directory, TreeRow placeholder) {
         placeholders.put(directory, placeholder);
     }
@@ -45,29 +45,29 @@ final class DirectoryContents {
         return Set.copyOf(placeholders.keySet());
     }
 
-    /** The children of a directory that are shown; absent while they are not known. */
-    Optional<Children> shown(Key directory) {
-        return tree.get().directory(directory).map(KeyTree.Directory::children);
+    /** Why the directory's rows are incomplete; absent if it is fully loaded. */
+    Optional<TreeRow> status(Key directory) {
+        return Optional.ofNullable(placeholders.get(directory))
+                .or(() -> tree.get().directory(directory).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(unknown(directory)));
     }
 
     /** Returns the rows directly under the directory. */
     TreeLines.Contents below(Key directory, ChangeMarks marks) {
-        boolean isAddedSince =
-                loads.progress(directory).isEmpty() && marks.of(directory, true).added() > 0;
-        Optional<Children> shown = shown(directory)
-                .or(() -> Optional.of(Children.none()).filter(_ -> isAddedSince))
-                .map(listed -> marks.withAdded(directory, listed));
-        if (placeholders.containsKey(directory)) {
-            return new TreeLines.Contents(Children.none(), Optional.ofNullable(placeholders.get(directory)));
+        Children listed =
+                tree.get().listed(directory).map(KeyTree.Directory::children).orElse(Children.none());
+        boolean isAddedSince = loads.progress(directory).isEmpty()
+                && !placeholders.containsKey(directory)
+                && marks.of(directory, true).added() > 0;
+        Optional<TreeRow> status = status(directory);
+        if (status.isPresent() && !isAddedSince) {
+            return new TreeLines.Contents(listed, status);
         }
-        if (shown.isEmpty()) {
-            return TreeLines.Contents.of(unknown(directory));
-        }
-        if (!shown.get().isEmpty()) {
-            return TreeLines.Contents.of(shown.get());
-        }
-
-        return TreeLines.Contents.of(new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY));
+        Children shown = marks.withAdded(directory, listed);
+        return shown.isEmpty()
+                ? TreeLines.Contents.of(new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY))
+                : TreeLines.Contents.of(shown);
     }
 
     /** Returns the placeholder for an unloaded directory. The top directory is shown even if it does not exist. */

@@ -3,20 +3,25 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyAccess.Lookup;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.util.Subscription;
 
 /**
@@ -33,6 +38,15 @@ public final class DirectoryLoads {
 
     private static final long PROGRESS_NANOS = 100_000_000;
 
+    /** This many rows fill a screen, and are reported without delay. */
+    private static final int FIRST_ROWS = 50;
+
+    /** Beyond this size, a listing is reported only when it has doubled, because each report sorts all of it. */
+    private static final int MANY_ROWS = 10_000;
+
+    /** The child that a change affects, either directly or by implying that it is a directory. */
+    private record Affected(Key child, boolean isDirect) {}
+
     record Progress(int children, long bytes) {}
 
     /**
@@ -42,22 +56,23 @@ public final class DirectoryLoads {
      */
     record Loaded(Lookup lookup, Children children, boolean isTooMany) {}
 
-    private final TreeSource access;
+    private final Supplier<KeyAccess> access;
     private final Background background;
-    private final Consumer<Key> progressed;
+    private final BiConsumer<Key, Children> progressed;
     private final BiConsumer<Key, Loaded> done;
     private final BiConsumer<Key, EtcdException> failed;
     private final Map<Key, Progress> progress = new HashMap<>();
     private final Map<Key, Subscription> running = new HashMap<>();
+    private final Map<Key, Collector> collectors = new HashMap<>();
     private final Deque<Key> waiting = new ArrayDeque<>();
 
     /** In-flight reads whose response may predate a gap in the watch and must be discarded. */
     private final Set<Key> stale = new HashSet<>();
 
     DirectoryLoads(
-            TreeSource access,
+            Supplier<KeyAccess> access,
             Background background,
-            Consumer<Key> progressed,
+            BiConsumer<Key, Children> progressed,
             BiConsumer<Key, Loaded> done,
             BiConsumer<Key, EtcdException> failed) {
         this.access = access;
@@ -99,6 +114,7 @@ public final class DirectoryLoads {
             waiting.addFirst(directory);
         });
         running.clear();
+        collectors.clear();
         stale.clear();
         startWaiting();
     }
@@ -108,6 +124,7 @@ public final class DirectoryLoads {
         boolean was = progress.remove(directory) != null;
         waiting.remove(directory);
         stale.remove(directory);
+        collectors.remove(directory);
         Subscription task = running.remove(directory);
         if (task != null) {
             task.unsubscribe();
@@ -126,10 +143,34 @@ public final class DirectoryLoads {
         return Optional.ofNullable(progress.get(directory));
     }
 
+    /** Whether a read has yet to report its first rows. */
+    boolean awaitsFirstRows() {
+        return progress.values().stream().anyMatch(read -> read.children() == 0);
+    }
+
+    /** Keeps the last change of each child for the reads in flight, whose listings may be older. */
+    void retain(KeyTree.Change change) {
+        collectors.forEach((directory, collector) -> {
+            if (!change.key().equals(directory) && change.key().isAtOrBelow(directory)) {
+                Key child = change.key().childOf(directory);
+                boolean isDirect = child.equals(change.key());
+                if (isDirect || !change.isRemoval()) {
+                    collector.retained.putLast(new Affected(child, isDirect), change);
+                }
+            }
+        });
+    }
+
+    /** Available while a result of the read is reported. Oldest first. */
+    Collection<KeyTree.Change> retained(Key directory) {
+        return Objects.requireNonNull(collectors.get(directory)).retained.values();
+    }
+
     private void startWaiting() {
         while (running.size() < MAX_IN_FLIGHT && !waiting.isEmpty()) {
             Key directory = waiting.removeFirst();
             Collector collector = new Collector(directory);
+            collectors.put(directory, collector);
             running.put(directory, Subscription.EMPTY);
             Subscription task = background.request(
                     collector::read,
@@ -147,12 +188,18 @@ public final class DirectoryLoads {
             progress.remove(directory);
             report.run();
         }
+        collectors.keySet().retainAll(running.keySet());
         startWaiting();
     }
 
     /** Collects the children of one directory. Confined to the thread that reads. */
     private final class Collector implements Listing {
         private final Key directory;
+
+        /** Confined to the FX thread. */
+        private final SequencedMap<Affected, KeyTree.Change> retained = new LinkedHashMap<>();
+
+        private int reported;
         private List<TreeEntry> entries = new ArrayList<>();
         private boolean isTooMany;
         private long lastNanos = background.scheduler().nanoTime();
@@ -162,7 +209,7 @@ public final class DirectoryLoads {
         }
 
         Loaded read() throws EtcdException, InterruptedException {
-            Lookup result = access.list(directory, this);
+            Lookup result = access.get().list(directory, this);
             List<TreeEntry> all = entries;
             entries = List.of();
             return new Loaded(result, Children.of(all), isTooMany);
@@ -191,15 +238,20 @@ public final class DirectoryLoads {
         @Override
         public void received(long bytes) {
             long now = background.scheduler().nanoTime();
-            if (now - lastNanos >= PROGRESS_NANOS) {
-                lastNanos = now;
-                Progress here = new Progress(entries.size(), bytes);
-                background.mailbox().post(() -> {
-                    if (progress.replace(directory, here) != null) {
-                        progressed.accept(directory);
-                    }
-                });
+            if (now - lastNanos < PROGRESS_NANOS && (reported > 0 || entries.size() < FIRST_ROWS)) {
+                return;
             }
+            lastNanos = now;
+            boolean hasGrown = entries.size() > (reported < MANY_ROWS ? reported : 2 * reported);
+            Children rows = hasGrown ? Children.of(entries) : Children.none();
+            reported = Math.max(reported, rows.size());
+            Progress here = new Progress(entries.size(), bytes);
+            background.mailbox().post(() -> {
+                if (equals(collectors.get(directory))) {
+                    progress.put(directory, here);
+                    progressed.accept(directory, stale.contains(directory) ? Children.none() : rows);
+                }
+            });
         }
     }
 }

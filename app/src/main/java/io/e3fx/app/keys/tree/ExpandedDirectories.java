@@ -1,48 +1,57 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Key;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** The expanded directories. Confined to the FX thread. */
 final class ExpandedDirectories {
 
-    private final OpenDirectories open = new OpenDirectories();
+    /** The root is its own parent. */
+    private final Map<Key, Set<Key>> byParent = new HashMap<>();
 
     /** Expands the directory; returns false if it was already expanded. */
     boolean open(Key directory) {
-        return open.add(directory);
+        return byParent.computeIfAbsent(directory.parent(), _ -> new TreeSet<>())
+                .add(directory);
     }
 
     /** Collapses the directory; returns false if it was not expanded. */
     boolean close(Key directory) {
-        return open.remove(directory);
+        Set<Key> siblings = byParent.get(directory.parent());
+        return siblings != null && siblings.remove(directory);
     }
 
     /** Whether the user expanded the directory. */
     boolean isOpen(Key directory) {
-        return open.contains(directory);
+        return byParent.getOrDefault(directory.parent(), Set.of()).contains(directory);
     }
 
     /** Returns the expanded children of the directory, sorted. */
     List<Key> in(Key directory) {
-        return List.copyOf(open.in(directory));
+        return byParent.getOrDefault(directory, Set.of()).stream()
+                .filter(child -> !child.isRoot())
+                .toList();
     }
 
     /** Collapses the directory's descendants. */
     void closeBelow(Key directory) {
-        for (Key child : List.copyOf(open.in(directory))) {
-            open.remove(child);
+        for (Key child : in(directory)) {
+            close(child);
             closeBelow(child);
         }
     }
 
     /** Collapses children that no longer exist. Hidden directories are exempt, because listings omit them. */
     void closeGone(Key directory, Children children, Predicate<Key> isHidden) {
-        for (Key child : List.copyOf(open.in(directory))) {
+        for (Key child : in(directory)) {
             boolean isHere = children.find(child).filter(TreeEntry::isDirectory).isPresent();
             if (!isHere && !isHidden.test(child)) {
-                open.remove(child);
+                close(child);
                 closeBelow(child);
             }
         }

@@ -29,8 +29,14 @@ public final class KeyTree {
      *
      * @param etcdIndex the index of the last change that it reflects
      * @param children its known entries
+     * @param isComplete false if only the first pages of its listing have arrived
      */
-    public record Directory(long etcdIndex, Children children) {}
+    public record Directory(long etcdIndex, Children children, boolean isComplete) {
+
+        private Directory with(Children next) {
+            return new Directory(etcdIndex, next, isComplete);
+        }
+    }
 
     /**
      * The result of applying events.
@@ -38,11 +44,12 @@ public final class KeyTree {
      * @param tree the new tree
      * @param directories the loaded directories whose children changed
      * @param keys the keys in them that were added or updated
+     * @param evicted the changes that are no longer retained for replay, oldest first
      */
-    public record Step(KeyTree tree, Set<Key> directories, Set<Key> keys) {}
+    record Step(KeyTree tree, Set<Key> directories, Set<Key> keys, List<Change> evicted) {}
 
     /** The parts of an event that the tree uses. */
-    private record Change(TreeEntry entry, boolean isRemoval, long revision) {
+    record Change(TreeEntry entry, boolean isRemoval, long revision) {
         static Change of(Event event) {
             return new Change(TreeEntry.of(event.node()), event.isDelete(), event.revision());
         }
@@ -61,14 +68,14 @@ public final class KeyTree {
     }
 
     private final TreePMap<Key, Directory> directories;
-    private final int keyCount;
+
     private final PVector<Change> recent;
     private final boolean hasHiddenKeys;
 
-    private KeyTree(TreePMap<Key, Directory> directories, int keyCount, PVector<Change> recent, boolean hasHiddenKeys) {
+    private KeyTree(TreePMap<Key, Directory> directories, PVector<Change> recent, boolean hasHiddenKeys) {
         this.hasHiddenKeys = hasHiddenKeys;
         this.directories = directories;
-        this.keyCount = keyCount;
+
         this.recent = recent;
     }
 
@@ -78,7 +85,7 @@ public final class KeyTree {
 
     /** Returns an empty tree for a keyspace that may or may not hide names that begin with an underscore. */
     static KeyTree empty(boolean hasHiddenKeys) {
-        return new KeyTree(TreePMap.empty(), 0, TreePVector.empty(), hasHiddenKeys);
+        return new KeyTree(TreePMap.empty(), TreePVector.empty(), hasHiddenKeys);
     }
 
     /** Whether listings omit this key. */
@@ -86,45 +93,36 @@ public final class KeyTree {
         return hasHiddenKeys && V2Names.isHidden(key);
     }
 
-    /** The directory, if it was loaded. */
+    /** The directory, if all of it was loaded. */
     public Optional<Directory> directory(Key key) {
+        return listed(key).filter(Directory::isComplete);
+    }
+
+    /** The directory, even if only a part of it was loaded. */
+    public Optional<Directory> listed(Key key) {
         return Optional.ofNullable(directories.get(key));
     }
 
-    /** The paths of all loaded directories, sorted. */
+    /** The paths of all fully or partly loaded directories, sorted. */
     public Set<Key> loadedDirectories() {
         return directories.keySet();
     }
 
     /** Looks up the entry in its parent; absent for the root or if the parent is not loaded. */
     public Optional<TreeEntry> entry(Key key) {
-        return directory(key.parent()).flatMap(parent -> parent.children().find(key));
+        return listed(key.parent()).flatMap(parent -> parent.children().find(key));
     }
 
-    /** Returns the given keys that exist in the tree, sorted by path. The root always exists. */
+    /** Returns the given keys that are in the tree, or may be in the rest of a partial listing, sorted by path. */
     List<Key> present(Collection<Key> keys) {
-        List<Key> present = new ArrayList<>(keys.size());
-        Key parent = Key.ROOT;
-        Children children = childrenOf(parent);
-        for (Key key : keys.stream().sorted().toList()) {
-            if (!key.parent().equals(parent)) {
-                parent = key.parent();
-                children = childrenOf(parent);
-            }
-            if (key.isRoot() || children.indexOf(key) >= 0) {
-                present.add(key);
-            }
-        }
-        return present;
-    }
-
-    private Children childrenOf(Key directory) {
-        return directory(directory).map(Directory::children).orElse(Children.none());
-    }
-
-    /** The number of keys in the loaded directories, excluding subdirectories. */
-    public int keyCount() {
-        return keyCount;
+        return keys.stream()
+                .filter(key -> key.isRoot()
+                        || listed(key.parent())
+                                .filter(parent -> !parent.isComplete()
+                                        || parent.children().indexOf(key) >= 0)
+                                .isPresent())
+                .sorted()
+                .toList();
     }
 
     /** Returns the entries that expired before the given time but are still in the tree, up to the given limit. */
@@ -142,7 +140,7 @@ public final class KeyTree {
 
     /** The hidden entries that are known in the directory. */
     List<TreeEntry> hidden(Key directory) {
-        return directory(directory)
+        return listed(directory)
                 .filter(_ -> hasHiddenKeys)
                 .map(loaded -> loaded.children().hidden(directory))
                 .orElse(List.of());
@@ -150,12 +148,18 @@ public final class KeyTree {
 
     /** Adds a directory's listing and replays any newer events onto it. */
     public KeyTree loaded(Key key, Children listing, long etcdIndex) {
-        Draft draft = new Draft(directories, keyCount);
-        Children children = listing;
+        return loaded(key, new Directory(etcdIndex, listing, true), List.of());
+    }
+
+    /** Also replays the changes that were evicted while the listing was read. */
+    KeyTree loaded(Key key, Directory listing, Collection<Change> evicted) {
+        Draft draft = new Draft(directories);
+        Children children = listing.children();
         for (TreeEntry hidden : hidden(key)) {
             children = children.plus(hidden);
         }
-        draft.put(key, new Directory(etcdIndex, children));
+        draft.put(key, listing.with(children));
+        evicted.forEach(change -> draft.apply(key, change));
         for (Change change : recent) {
             draft.apply(key, change);
         }
@@ -174,10 +178,8 @@ public final class KeyTree {
         if (directory == null || isSuperseded(entry.key(), etcdIndex)) {
             return this;
         }
-        Draft draft = new Draft(directories, keyCount);
-        draft.put(
-                parent,
-                new Directory(directory.etcdIndex(), directory.children().plus(entry)));
+        Draft draft = new Draft(directories);
+        draft.put(parent, directory.with(directory.children().plus(entry)));
         if (!entry.isDirectory()) {
             draft.forget(entry.key());
         }
@@ -189,37 +191,37 @@ public final class KeyTree {
         if (isSuperseded(key, etcdIndex)) {
             return this;
         }
-        Draft draft = new Draft(directories, keyCount);
+        Draft draft = new Draft(directories);
         draft.forget(key);
         Directory parent = draft.directories.get(key.parent());
         if (parent != null && !key.isRoot()) {
-            draft.put(
-                    key.parent(),
-                    new Directory(parent.etcdIndex(), parent.children().minus(key)));
+            draft.put(key.parent(), parent.with(parent.children().minus(key)));
         }
         return draft.tree(recent);
     }
 
     /** Discards the recent events, which are incomplete after a gap in the watch. */
     public KeyTree afterGap() {
-        return new KeyTree(directories, keyCount, TreePVector.empty(), hasHiddenKeys);
+        return new KeyTree(directories, TreePVector.empty(), hasHiddenKeys);
     }
 
     /** Applies the event. A directory that already reflects it is unchanged. */
-    public Step apply(Event event) {
+    Step apply(Event event) {
         return apply(List.of(event));
     }
 
     /** Applies the events in order. */
-    public Step apply(List<Event> events) {
-        Draft draft = new Draft(directories, keyCount);
+    Step apply(List<Event> events) {
+        Draft draft = new Draft(directories);
         PVector<Change> remembered = recent;
+        List<Change> evicted = new ArrayList<>();
         Set<Key> touched = new HashSet<>();
         Set<Key> keys = new HashSet<>();
         for (Event event : events) {
             Change change = Change.of(event);
             remembered = remembered.plus(change);
             if (remembered.size() > REMEMBERED_EVENTS) {
+                evicted.add(remembered.getFirst());
                 remembered = remembered.minus(0);
             }
             boolean isApplied = false;
@@ -234,7 +236,7 @@ public final class KeyTree {
                 keys.add(change.key());
             }
         }
-        return new Step(draft.tree(remembered), touched, keys);
+        return new Step(draft.tree(remembered), touched, keys, evicted);
     }
 
     /** Whether an event after the given index affected the key or its descendants. */
@@ -247,21 +249,16 @@ public final class KeyTree {
     /** A mutable working copy of the tree. Confined to one method call. */
     private final class Draft {
         private TreePMap<Key, Directory> directories;
-        private int keyCount;
 
-        Draft(TreePMap<Key, Directory> directories, int keyCount) {
+        Draft(TreePMap<Key, Directory> directories) {
             this.directories = directories;
-            this.keyCount = keyCount;
         }
 
         KeyTree tree(PVector<Change> recent) {
-            return new KeyTree(directories, keyCount, recent, hasHiddenKeys);
+            return new KeyTree(directories, recent, hasHiddenKeys);
         }
 
         void put(Key path, Directory directory) {
-            Directory before = directories.get(path);
-            keyCount += directory.children().keyCount();
-            keyCount -= before == null ? 0 : before.children().keyCount();
             directories = directories.plus(path, directory);
         }
 
@@ -291,7 +288,7 @@ public final class KeyTree {
             } else {
                 next = children.plus(TreeEntry.directory(child, change.revision()));
             }
-            put(path, new Directory(change.revision(), next));
+            put(path, new Directory(change.revision(), next, directory.isComplete()));
             return true;
         }
 
@@ -307,7 +304,7 @@ public final class KeyTree {
         /** Unloads the subdirectories that are missing from the directory's new listing. */
         void dropLost(Key key) {
             Directory directory = directories.get(key);
-            if (directory == null) {
+            if (directory == null || !directory.isComplete()) {
                 return;
             }
             for (Key path : List.copyOf(below(key))) {
@@ -326,15 +323,7 @@ public final class KeyTree {
 
         /** Unloads the directory and its descendants. */
         void forget(Key key) {
-            List<Key> lost = new ArrayList<>(below(key));
-            lost.add(key);
-            for (Key path : lost) {
-                Directory directory = directories.get(path);
-                if (directory != null) {
-                    keyCount -= directory.children().keyCount();
-                    directories = directories.minus(path);
-                }
-            }
+            directories = directories.minusAll(below(key)).minus(key);
         }
 
         /** The loaded directories below this one. */

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -49,7 +50,8 @@ public final class KeyTreeViewModel {
 
     private final Key top;
     private final Function<EtcdException, String> failureMessages;
-    private final TreeSource source;
+    private final AtomicReference<KeyAccess> source;
+    private final DirectoryCounts counts;
     private final DirectoryLoads loads;
     private final Rereads rereads;
     private final RowPreviews previews;
@@ -93,18 +95,27 @@ public final class KeyTreeViewModel {
         tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hasHiddenKeys));
         this.top = top;
         this.failureMessages = failureMessages;
-        source = new TreeSource(access);
-        loads = new DirectoryLoads(source, background, _ -> showLines(), this::loaded, this::notLoaded);
+        source = new AtomicReference<>(access);
+        loads = new DirectoryLoads(source::get, background, this::progressed, this::loaded, this::notLoaded);
         rereads = new Rereads(
-                source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
+                source::get, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
         previews = new RowPreviews(
-                source,
+                source::get,
                 background,
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
                 directory -> reread(
                         directory.key(), new Lookup(Optional.of(directory.asDirectory()), directory.modRevision())));
 
         contents = new DirectoryContents(top, tree::get, loads);
+        counts = new DirectoryCounts(
+                top,
+                source::get,
+                background,
+                tree::get,
+                previews,
+                () -> loads.awaitsFirstRows()
+                        || (tree.get().listed(top).isEmpty()
+                                && contents.withPlaceholders().contains(top)));
     }
 
     /** The root of the displayed subtree. */
@@ -149,6 +160,10 @@ public final class KeyTreeViewModel {
         return previews;
     }
 
+    public DirectoryCounts counts() {
+        return counts;
+    }
+
     /** Calls the listener at each change until the subscription ends. */
     public Subscription subscribe(Listener listener) {
         listeners.add(listener);
@@ -163,7 +178,7 @@ public final class KeyTreeViewModel {
     /** The directory at this path; absent if it does not exist or is not known yet. */
     public Optional<KeyNode> knownDirectory(Key path) {
         Optional<TreeEntry> entry =
-                path.equals(top) ? tree.get().directory(path).map(_ -> TreeEntry.directory(path, 0)) : entry(path);
+                path.equals(top) ? tree.get().listed(path).map(_ -> TreeEntry.directory(path, 0)) : entry(path);
         return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
     }
 
@@ -189,7 +204,7 @@ public final class KeyTreeViewModel {
 
     /** Selects all entries of the directory that contains the cursor. */
     public void selectSiblings() {
-        selectionModel.selectSiblings(top, this::shown);
+        selectionModel.selectSiblings(top, tree.get()::listed);
     }
 
     /** Selects a path and expands its ancestors. Hidden entries along the path are tracked from now on. */
@@ -298,6 +313,7 @@ public final class KeyTreeViewModel {
         directories.add(top);
         contents.clearPlaceholders();
         previews.invalidateAll();
+        counts.invalidateAll();
         loads.enqueueLast(directories);
         changed(directories, Set.of());
     }
@@ -317,6 +333,7 @@ public final class KeyTreeViewModel {
         source.set(keys);
         contents.clearPlaceholders();
         tree.set(KeyTree.empty(false));
+        counts.clear();
         reloadAll();
         changed(forgotten, Set.of());
     }
@@ -341,6 +358,7 @@ public final class KeyTreeViewModel {
     public void tick(Instant now) {
         rereads.tick(now);
         previews.tick(now);
+        counts.update();
     }
 
     /** Applies watch updates in order, with one UI update for all their events. */
@@ -363,6 +381,8 @@ public final class KeyTreeViewModel {
         }
         if (!events.isEmpty()) {
             KeyTree.Step step = tree.get().apply(events);
+            step.evicted().forEach(loads::retain);
+            events.forEach(counts::accept);
             tree.set(step.tree());
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
@@ -380,6 +400,7 @@ public final class KeyTreeViewModel {
     public void acceptSilent(Event event) {
         TreeEntry entry = TreeEntry.of(event.node());
         previews.noteTtl(event.node());
+        counts.accept(event);
         if (event.isDelete()) {
             tree.set(tree.get().missing(entry.key(), entry.modRevision()));
         } else {
@@ -392,19 +413,41 @@ public final class KeyTreeViewModel {
         changed(Set.of(entry.key().parent()), Set.of(entry.key()));
     }
 
-    /** The children of a directory that are shown. */
-    Optional<Children> shown(Key directory) {
-        return contents.shown(directory);
+    /** Why the directory's rows are incomplete; absent if it is fully loaded. */
+    public Optional<TreeRow> status(Key directory) {
+        return contents.status(directory);
     }
 
     private void closeGone(Key directory) {
-        if (isPast || !directory.isAtOrBelow(top)) {
+        boolean isPartial =
+                tree.get().listed(directory).filter(rows -> !rows.isComplete()).isPresent();
+        if (isPast || isPartial || !directory.isAtOrBelow(top)) {
             return;
         }
         expanded.closeGone(
                 directory,
                 tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()),
                 tree.get()::isHidden);
+    }
+
+    /** A directory that is reloaded keeps its rows until the new listing is complete, or longer. */
+    private void progressed(Key directory, Children firstRows) {
+        int shown =
+                tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
+        if (tree.get().directory(directory).isEmpty() && firstRows.size() > shown) {
+            // The listing's revision is not known yet, so all retained events are replayed.
+            show(directory, new KeyTree.Directory(0, firstRows, false));
+        }
+        changed(Set.of(directory), Set.of());
+    }
+
+    private void show(Key directory, KeyTree.Directory listing) {
+        tree.set(tree.get().loaded(directory, listing, loads.retained(directory)));
+        closeGone(directory);
+        Stream.concat(expanded.in(directory).stream(), selectedProperty().get().stream())
+                .filter(child -> child.parent().equals(directory) && isDirectory(child))
+                .filter(child -> !contents.withPlaceholders().contains(child))
+                .forEach(this::ensureLoaded);
     }
 
     private void loaded(Key directory, DirectoryLoads.Loaded loaded) {
@@ -414,13 +457,8 @@ public final class KeyTreeViewModel {
         if (lookup.node().isPresent() && loaded.isTooMany()) {
             contents.placeholder(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
         } else if (lookup.node().filter(DirectoryNode.class::isInstance).isPresent()) {
-            tree.set(tree.get().loaded(directory, loaded.children(), lookup.revision()));
-            closeGone(directory);
+            show(directory, new KeyTree.Directory(lookup.revision(), loaded.children(), true));
             rereads.directoryLoaded(directory);
-            Stream.concat(expanded.in(directory).stream(), selectedProperty().get().stream())
-                    .filter(child -> child.parent().equals(directory) && isDirectory(child))
-                    .filter(child -> !contents.withPlaceholders().contains(child))
-                    .forEach(this::ensureLoaded);
         } else {
             update(directory, lookup);
         }
@@ -455,8 +493,8 @@ public final class KeyTreeViewModel {
 
     private void changed(Set<Key> directories, Set<Key> keys) {
         updateFreshness();
-
         showLines();
+        counts.update();
         List.copyOf(listeners).forEach(listener -> listener.changed(directories, keys));
     }
 
@@ -472,7 +510,6 @@ public final class KeyTreeViewModel {
     }
 
     private void showLines() {
-        lines.set(TreeLines.of(
-                tree.get(), top, expanded.isOpen(top), directory -> contents.below(directory, marks), expanded::in));
+        lines.set(TreeLines.of(top, expanded.isOpen(top), directory -> contents.below(directory, marks), expanded::in));
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyAccess.Lookup;
 import io.e3fx.client.kv.Listing;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class Rereads {
     /** The polling interval for a key that is overdue but unchanged, which clock skew can cause. */
     private static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
 
-    private final TreeSource access;
+    private final Supplier<KeyAccess> access;
     private final Background background;
     private final Supplier<KeyTree> tree;
     private final BiConsumer<Key, Lookup> done;
@@ -65,7 +66,7 @@ final class Rereads {
      * @param readDirectory reloads a whole directory
      */
     Rereads(
-            TreeSource access,
+            Supplier<KeyAccess> access,
             Background background,
             Supplier<KeyTree> tree,
             BiConsumer<Key, Lookup> done,
@@ -106,7 +107,7 @@ final class Rereads {
     private void readHidden() {
         for (Key directory : tree.get().loadedDirectories()) {
             int size = tree.get()
-                    .directory(directory)
+                    .listed(directory)
                     .map(loaded -> loaded.children().size())
                     .orElse(0);
             boolean isInHidden = tree.get().isHidden(directory)
@@ -152,7 +153,7 @@ final class Rereads {
             return;
         }
         var _ = background.request(
-                () -> access.list(key, Listing.NONE),
+                () -> access.get().list(key, Listing.NONE),
                 result -> {
                     running.remove(key);
                     if (result.node().isEmpty()) {

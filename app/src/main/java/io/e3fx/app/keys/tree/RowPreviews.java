@@ -5,6 +5,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.DirectoryNode;
+import io.e3fx.client.kv.KeyAccess;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import java.time.Instant;
@@ -56,7 +57,7 @@ public final class RowPreviews {
 
     private record Batch(Map<Key, TreeEntry> entries, int largestValueBytes) {}
 
-    private final TreeSource access;
+    private final Supplier<KeyAccess> access;
     private final Background background;
     private final Executor afterPause;
     private final Consumer<TreeEntry> directoryFound;
@@ -76,12 +77,16 @@ public final class RowPreviews {
      * @param afterPause runs an action on the FX thread after a short pause, which coalesces scrolling
      * @param directoryFound receives each listed key that turns out to be a directory marker
      */
-    RowPreviews(TreeSource access, Background background, Executor afterPause, Consumer<TreeEntry> directoryFound) {
+    RowPreviews(
+            Supplier<KeyAccess> access,
+            Background background,
+            Executor afterPause,
+            Consumer<TreeEntry> directoryFound) {
         this.access = access;
         this.background = background;
         this.afterPause = afterPause;
         this.directoryFound = directoryFound;
-        this.leases = new LeaseExpirations(access::leaseExpiration, background, this::responded);
+        this.leases = new LeaseExpirations(lease -> access.get().leaseExpiration(lease), background, this::responded);
     }
 
     public Subscription add(Viewport viewport) {
@@ -138,7 +143,7 @@ public final class RowPreviews {
     void noteTtl(KeyNode node) {
         if (node.lease() != 0 && node.expiration().isPresent()) {
             leases.put(node.lease(), node.expiration());
-            viewports.forEach(viewport -> viewport.refresh().run());
+            refreshViewports();
         }
     }
 
@@ -160,7 +165,11 @@ public final class RowPreviews {
         }
     }
 
-    private List<TreeEntry> visible() {
+    void refreshViewports() {
+        viewports.forEach(viewport -> viewport.refresh().run());
+    }
+
+    List<TreeEntry> visible() {
         return viewports.stream().flatMap(viewport -> viewport.visible().get()).toList();
     }
 
@@ -204,7 +213,8 @@ public final class RowPreviews {
 
     /** Runs in the background. */
     private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
-        List<KeyEntry> nodes = access.readAll(wanted.stream().map(Version::key).toList());
+        List<KeyEntry> nodes =
+                access.get().readAll(wanted.stream().map(Version::key).toList());
         Map<Key, TreeEntry> entries = new HashMap<>();
         int largest = 1;
         for (KeyEntry node : nodes) {
@@ -233,7 +243,7 @@ public final class RowPreviews {
 
     /** Sends the next request immediately, unless the visible rows have changed in the meantime. */
     private void responded() {
-        viewports.forEach(viewport -> viewport.refresh().run());
+        refreshViewports();
         if (versions(visible()).equals(versions(lastVisible))) {
             load();
         } else {

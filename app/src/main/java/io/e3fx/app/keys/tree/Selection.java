@@ -14,8 +14,10 @@ import java.util.Set;
  * @param anchor the start of the range that Shift extends
  * @param keys the selected keys and directories
  * @param omittedCount the number of keys that were not selected because of the limit
+ * @param isPartial whether it was meant to reach the end of a directory that was not fully loaded
  */
-public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount) {
+public record Selection(
+        Optional<LineId> cursor, Optional<LineId> anchor, Set<Key> keys, int omittedCount, boolean isPartial) {
 
     /**
      * Matches the key limit of a plan, and keeps selecting fast. To act on more keys, the user selects their directory.
@@ -27,15 +29,15 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
     }
 
     static Selection none() {
-        return new Selection(Optional.empty(), Optional.empty(), Set.of(), 0);
+        return new Selection(Optional.empty(), Optional.empty(), Set.of(), 0, false);
     }
 
     static Selection only(Key key) {
-        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), Set.of(key), 0);
+        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), Set.of(key), 0, false);
     }
 
     Selection withCursor(LineId id) {
-        return new Selection(Optional.of(id), anchor, keys, omittedCount);
+        return new Selection(Optional.of(id), anchor, keys, omittedCount, isPartial);
     }
 
     /** Adds the key to the selection, or removes it if it is already selected. */
@@ -45,7 +47,7 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
         if (!isFull && !keys.contains(key)) {
             next.add(key);
         }
-        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), next, isFull ? 1 : 0);
+        return new Selection(Optional.of(LineId.of(key)), Optional.of(LineId.of(key)), next, isFull ? 1 : 0, isPartial);
     }
 
     /** Selects the range from the anchor to this line. */
@@ -60,22 +62,28 @@ public record Selection(Optional<LineId> cursor, Optional<LineId> anchor, Set<Ke
         }
         int step = start <= end ? 1 : -1;
         int index = start;
+        Set<Key> unfinished = new HashSet<>();
         Set<Key> next = new HashSet<>();
         while (index != end + step && next.size() < MAX_KEYS) {
-            lines.keyAt(index).ifPresent(next::add);
+            int at = index;
+            lines.keyAt(at)
+                    .ifPresentOrElse(
+                            next::add, () -> unfinished.add(lines.get(at).key()));
             index += step;
         }
-        return new Selection(Optional.of(id), anchor, next, Math.abs(end + step - index));
+        return new Selection(
+                Optional.of(id), anchor, next, Math.abs(end + step - index), !next.containsAll(unfinished));
     }
 
     /** Selects all the children without moving the cursor. */
-    Selection allOf(Children children) {
+    Selection allOf(KeyTree.Directory directory) {
+        Children children = directory.children();
         int count = Math.min(children.size(), MAX_KEYS);
         Set<Key> next = HashSet.newHashSet(count);
         for (int index = 0; index < count; index++) {
             next.add(children.get(index).key());
         }
-        return new Selection(cursor, anchor, next, children.size() - count);
+        return new Selection(cursor, anchor, next, children.size() - count, !directory.isComplete());
     }
 
     public boolean contains(Key key) {

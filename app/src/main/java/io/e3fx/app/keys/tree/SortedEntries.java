@@ -1,11 +1,9 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Key;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -163,16 +161,6 @@ final class SortedEntries {
         return with(chunk, new Chunk(after));
     }
 
-    SortedEntries filter(Predicate<TreeEntry> isWanted) {
-        List<TreeEntry> wanted = new ArrayList<>();
-        forEach(entry -> {
-            if (isWanted.test(entry)) {
-                wanted.add(entry);
-            }
-        });
-        return of(wanted);
-    }
-
     void forEach(Consumer<? super TreeEntry> action) {
         for (Chunk chunk : chunks) {
             for (TreeEntry entry : chunk.entries) {
@@ -189,11 +177,6 @@ final class SortedEntries {
             action.accept(get(index));
             index++;
         }
-    }
-
-    /** Whether any entry has an expiration time. */
-    boolean hasExpirations() {
-        return soonestMillis != NEVER;
     }
 
     /** Visits the entries that expired before the given time. Cheap if there are none. */

@@ -61,7 +61,7 @@ public record TreeEntry(
     }
 
     /** Returns a copy with the lazily loaded preview, lease and expiration. */
-    TreeEntry with(String preview, long leaseId, Optional<Instant> end) {
+    public TreeEntry with(String preview, long leaseId, Optional<Instant> end) {
         return new TreeEntry(key, isDirectory, preview, lacksValue, end, leaseId, modRevision, createRevision);
     }
 

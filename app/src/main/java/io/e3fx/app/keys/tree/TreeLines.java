@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -15,7 +14,7 @@ import java.util.function.Function;
  */
 public final class TreeLines {
 
-    /** The rows directly under a directory: its children, or a single placeholder. */
+    /** The rows directly under a directory: its children, then a placeholder if there are none or some are missing. */
     record Contents(Children children, Optional<TreeRow> placeholder) {
         static Contents of(Children children) {
             return new Contents(children, Optional.empty());
@@ -51,21 +50,20 @@ public final class TreeLines {
      *
      * @param entry absent for the section's placeholder
      */
-    private record Spot(Section section, Optional<TreeEntry> entry, boolean isOpen) {}
+    private record Spot(Section section, Optional<TreeEntry> entry, Optional<Section> inner) {}
 
-    private final KeyTree tree;
     private final Key top;
     private final Optional<Section> root;
 
-    private TreeLines(KeyTree tree, Key top, Optional<Section> root) {
-        this.tree = tree;
+    private TreeLines(Key top, Optional<Section> root) {
+
         this.top = top;
         this.root = root;
     }
 
     /** Returns a list with only the root line. */
     public static TreeLines none() {
-        return new TreeLines(KeyTree.empty(), Key.ROOT, Optional.empty());
+        return new TreeLines(Key.ROOT, Optional.empty());
     }
 
     /**
@@ -76,12 +74,8 @@ public final class TreeLines {
      * @param openIn returns a directory's expanded children, sorted
      */
     static TreeLines of(
-            KeyTree tree,
-            Key top,
-            boolean isTopOpen,
-            Function<Key, Contents> contents,
-            Function<Key, Collection<Key>> openIn) {
-        return new TreeLines(tree, top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
+            Key top, boolean isTopOpen, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
+        return new TreeLines(top, isTopOpen ? Optional.of(section(top, 1, contents, openIn)) : Optional.empty());
     }
 
     public int size() {
@@ -90,7 +84,7 @@ public final class TreeLines {
 
     public TreeLine get(int index) {
         if (index == 0) {
-            return line(TreeEntry.directory(top, 0), 0, root.isPresent());
+            return line(TreeEntry.directory(top, 0), 0, root);
         }
         Spot spot = spot(index);
         if (spot.entry().isEmpty()) {
@@ -99,7 +93,7 @@ public final class TreeLines {
                     spot.section().depth(),
                     TreeLine.State.LEAF);
         }
-        return line(spot.entry().get(), spot.section().depth(), spot.isOpen());
+        return line(spot.entry().get(), spot.section().depth(), spot.inner());
     }
 
     /** Returns the path at this index without building its line; absent for a placeholder. */
@@ -156,15 +150,15 @@ public final class TreeLines {
             section = section.opened().get(opened).section();
         }
         if (isPlaceholder) {
-            return section.contents().placeholder().isPresent() ? index : -1;
+            return section.contents().placeholder().isPresent() ? index + section.size() - 1 : -1;
         }
         int child = section.contents().children().indexOf(path);
         return child < 0 ? -1 : index + offset(section, child);
     }
 
     private static Spot own(Section section, int left, int before) {
-        if (section.contents().placeholder().isPresent()) {
-            return new Spot(section, Optional.empty(), false);
+        if (section.contents().placeholder().isPresent() && left == section.size() - 1) {
+            return new Spot(section, Optional.empty(), Optional.empty());
         }
         int index = left;
         if (before >= 0) {
@@ -172,19 +166,24 @@ public final class TreeLines {
             index = last.index() + 1 + left - last.end();
         }
         TreeEntry entry = section.contents().children().get(index);
-        return new Spot(section, Optional.of(entry), find(section, index) >= 0);
+        int opened = find(section, index);
+        return new Spot(
+                section,
+                Optional.of(entry),
+                opened < 0
+                        ? Optional.empty()
+                        : Optional.of(section.opened().get(opened).section()));
     }
 
-    private TreeLine line(TreeEntry entry, int depth, boolean isOpen) {
-        OptionalInt count = tree.directory(entry.key())
-                .filter(_ -> entry.isDirectory())
-                .map(directory -> OptionalInt.of(directory.children().size()))
-                .orElse(OptionalInt.empty());
+    private static TreeLine line(TreeEntry entry, int depth, Optional<Section> inner) {
+        Optional<TreeRow> status = inner.map(Section::contents)
+                .filter(rows -> !rows.children().isEmpty())
+                .flatMap(Contents::placeholder);
         TreeLine.State state = TreeLine.State.LEAF;
         if (entry.isDirectory()) {
-            state = isOpen ? TreeLine.State.OPEN : TreeLine.State.CLOSED;
+            state = inner.isPresent() ? TreeLine.State.OPEN : TreeLine.State.CLOSED;
         }
-        return new TreeLine(new TreeRow.Node(entry, count), depth, state);
+        return new TreeLine(new TreeRow.Node(entry, status), depth, state);
     }
 
     /** Returns the last expanded directory whose lines start at or before this index, or -1 if there is none. */
@@ -235,9 +234,6 @@ public final class TreeLines {
     private static Section section(
             Key directory, int depth, Function<Key, Contents> contents, Function<Key, Collection<Key>> openIn) {
         Contents own = contents.apply(directory);
-        if (own.placeholder().isPresent()) {
-            return new Section(own, List.of(), 1, depth);
-        }
         List<Opened> opened = new ArrayList<>();
         int inner = 0;
         for (Key child : openIn.apply(directory)) {
@@ -248,6 +244,10 @@ public final class TreeLines {
                 inner += section.size();
             }
         }
-        return new Section(own, List.copyOf(opened), own.children().size() + inner, depth);
+        return new Section(
+                own,
+                List.copyOf(opened),
+                own.children().size() + inner + (own.placeholder().isPresent() ? 1 : 0),
+                depth);
     }
 }

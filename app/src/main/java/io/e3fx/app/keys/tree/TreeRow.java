@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Key;
-import java.util.OptionalInt;
+import java.util.Optional;
 
 /** The content of one line of the tree. Immutable. */
 public sealed interface TreeRow {
@@ -17,9 +17,9 @@ public sealed interface TreeRow {
     /**
      * A key or directory.
      *
-     * @param count the number of children of a loaded directory
+     * @param status the placeholder that ends the partial listing of an expanded directory
      */
-    record Node(TreeEntry entry, OptionalInt count) implements TreeRow {
+    record Node(TreeEntry entry, Optional<TreeRow> status) implements TreeRow {
 
         @Override
         public Key path() {

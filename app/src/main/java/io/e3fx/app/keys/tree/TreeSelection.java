@@ -26,7 +26,7 @@ final class TreeSelection {
     void selectFound(List<TreeEntry> entries, Key shown) {
         found = entries.stream().collect(Collectors.toMap(TreeEntry::key, entry -> entry));
         selected.set(Optional.of(shown));
-        selection.set(new Selection(Optional.of(LineId.of(shown)), Optional.empty(), found.keySet(), 0));
+        selection.set(new Selection(Optional.of(LineId.of(shown)), Optional.empty(), found.keySet(), 0, false));
     }
 
     /** The most recently selected path. */
@@ -67,7 +67,7 @@ final class TreeSelection {
      * @param top the top directory, which has no siblings
      * @param shown returns a directory's visible children
      */
-    void selectSiblings(Key top, Function<Key, Optional<Children>> shown) {
+    void selectSiblings(Key top, Function<Key, Optional<KeyTree.Directory>> shown) {
         selection
                 .get()
                 .cursor()

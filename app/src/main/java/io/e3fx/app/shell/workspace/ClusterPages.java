@@ -2,17 +2,22 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.app.keys.browser.CountTexts;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyCounts;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.UnexpectedReplyException;
+import io.e3fx.client.kv.KeyCount;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +28,10 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
+import javafx.stage.Stage;
 
 /**
  * The content of a cluster's tab: a page for each keyspace, of which one is shown. A page is created when it is first needed
@@ -43,6 +51,13 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
     private final Optional<SnapshotSession> snapshot;
+    private final Label total = Nodes.label("", "badge");
+    private final ObservableValue<Boolean> isOnScreen = sceneProperty()
+            .flatMap(Scene::windowProperty)
+            .flatMap(window -> window instanceof Stage stage ? stage.iconifiedProperty() : null)
+            .flatMap(isIconified -> isIconified ? null : Nodes.onScreen(this))
+            .orElse(false);
+    private KeyCounts detected = KeyCounts.NONE;
     private boolean isClosed;
 
     /** Connects, and shows the keyspace of the connection's API. */
@@ -74,7 +89,14 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         this.host = host;
         this.timeline = new TimelineViewModel(actions instanceof LocalViewModel, context.clock());
         this.keyspaces = new Keyspaces(now -> context.background().mailbox().post(() -> accept(now)), context.clock());
+        total.setId("key-total");
         show(open(access));
+        isOnScreen.subscribe(_ -> countIfVisible());
+    }
+
+    /** The number of keys in the displayed keyspace, for the tab. */
+    public Label total() {
+        return total;
     }
 
     /** The page that is shown. */
@@ -118,6 +140,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         }
         setCenter(page);
         shown.set(page);
+        showCounts();
     }
 
     /**
@@ -127,6 +150,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     public void renew(ConnectionSettings access) {
         Workspace old = shown();
         pages.remove(access(old).api());
+        old.keys().counts().setActive(false);
         old.close();
         show(open(access));
     }
@@ -134,6 +158,7 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        countIfVisible();
         timeline.close();
         shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
         keyspaces.close();
@@ -150,10 +175,44 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
                 own);
         Workspace page = new Workspace(cluster, counts, settingsStore, own, host);
         pages.put(access.api(), page);
+        page.keys().counts().totalProperty().subscribe((_, _) -> showCounts());
+        countIfVisible();
         cluster.statusProperty()
                 .map(ConnectionStatus::failure)
                 .subscribe((_, _) -> context.background().mailbox().post(this::leaveDisabledV2));
         return page;
+    }
+
+    private void countIfVisible() {
+        boolean isCounting = !isClosed && isOnScreen.getValue();
+        keyspaces.setHidden(!isCounting);
+        pages.values().forEach(page -> page.keys().counts().setActive(isCounting));
+    }
+
+    /** An open keyspace is counted by its tree. */
+    private void showCounts() {
+        KeyCounts all = detected;
+        for (Workspace page : pages.values()) {
+            ApiVersion api = access(page).api();
+            Optional<KeyCount> count = page.keys().counts().totalProperty().get();
+            all = all.serves(api) ? all.with(api, count) : all;
+            if (page.equals(shown.get())) {
+                total.setText(count.map(known -> describe(known, page)).orElse(""));
+                Nodes.show(total, count.isPresent());
+            }
+        }
+        counts.set(all);
+    }
+
+    private String describe(KeyCount count, Workspace page) {
+        Texts texts = context.texts();
+        String keys = CountTexts.keys(count, texts);
+        String scoped = page.keys().top().isRoot()
+                ? keys
+                : texts.get("count.in", keys, page.keys().top());
+        return page.cluster().source() instanceof KeySource.Past past
+                ? texts.get("count.at", scoped, past.revision())
+                : scoped;
     }
 
     /** Opens the other keyspace's page in the background if the user watches keys in it. */
@@ -161,7 +220,8 @@ public final class ClusterPages extends BorderPane implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        counts.set(now);
+        detected = now;
+        showCounts();
         ApiVersion other = access().api().other();
         boolean isWatched = keyspaces.clusterId(other).stream()
                 .anyMatch(id -> !settingsStore.marks(id).watched().isEmpty());

@@ -213,9 +213,11 @@ final class TreePane extends BorderPane implements AutoCloseable {
         Nodes.show(selectionCount, count > 1);
         if (count > 1) {
             selectionCount.setText(
-                    now.omittedCount() == 0
-                            ? texts.get("tree.chosen", count)
-                            : texts.get("tree.chosen.most", count, now.omittedCount()));
+                    now.isPartial()
+                            ? texts.get("tree.chosen.partial", count)
+                            : now.omittedCount() == 0
+                                    ? texts.get("tree.chosen", count)
+                                    : texts.get("tree.chosen.most", count, now.omittedCount()));
         }
     }
 

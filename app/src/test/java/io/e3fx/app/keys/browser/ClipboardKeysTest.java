@@ -13,7 +13,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -89,6 +89,6 @@ class ClipboardKeysTest {
     }
 
     private static TreeLine line(TreeEntry entry, TreeLine.State state) {
-        return new TreeLine(new TreeRow.Node(entry, OptionalInt.empty()), 0, state);
+        return new TreeLine(new TreeRow.Node(entry, Optional.empty()), 0, state);
     }
 }

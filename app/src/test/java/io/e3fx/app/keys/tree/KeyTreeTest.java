@@ -179,11 +179,6 @@ class KeyTreeTest {
                 .containsExactly(Key.ROOT, Key.of("/a"), Key.of("/d"), Key.of("/d/e/y"), Key.of("/d/x"));
     }
 
-    @Test
-    void keyCountExcludesDirectories() {
-        assertThat(loaded.keyCount()).isEqualTo(3);
-    }
-
     private static Children of(KeyNode... nodes) {
         return Children.of(Stream.of(nodes).map(TreeEntry::of).toList());
     }

@@ -21,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -45,7 +44,6 @@ class KeyTreeViewModelTest {
         model.open(Key.of("/d"));
         assertThat(keys.takeReads()).containsExactly("/d");
         assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
-        assertThat(countOf("/d")).hasValue(1);
     }
 
     @Test
@@ -338,13 +336,6 @@ class KeyTreeViewModelTest {
                     return KeyNodes.text(lines.get(place).id());
                 })
                 .toList();
-    }
-
-    private OptionalInt countOf(String directory) {
-        TreeLines lines = model.linesProperty().get();
-        return ((TreeRow.Node)
-                        lines.get(lines.indexOf(KeyNodes.line(directory))).row())
-                .count();
     }
 
     /** Returns a model that reads immediately, but queues the responses for the test to deliver. */

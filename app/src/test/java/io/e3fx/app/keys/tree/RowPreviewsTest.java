@@ -38,7 +38,7 @@ class RowPreviewsTest {
     private final Queue<Runnable> paused = new ArrayDeque<>();
     private final List<Key> directories = new ArrayList<>();
     private final RowPreviews previews = new RowPreviews(
-            new TreeSource(new Cluster()),
+            Cluster::new,
             new Background(responses::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             paused::add,
             entry -> directories.add(entry.key()));

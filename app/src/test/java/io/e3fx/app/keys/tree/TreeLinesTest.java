@@ -16,8 +16,8 @@ class TreeLinesTest {
     void lineIndexesMatchTreeTraversal() {
         Random random = new Random(SEED);
         KeyTree tree = KeyTree.empty();
-        OpenDirectories open = new OpenDirectories();
-        open.add(Key.ROOT);
+        ExpandedDirectories open = new ExpandedDirectories();
+        open.open(Key.ROOT);
         List<String> directories = new ArrayList<>(List.of("/"));
         for (int number = 0; number < directories.size() && number < 60; number++) {
             String directory = directories.get(number);
@@ -34,12 +34,11 @@ class TreeLinesTest {
             }
             tree = tree.loaded(Key.of(directory), Children.of(children), 1);
             if (random.nextInt(5) > 0) {
-                open.add(Key.of(directory));
+                open.open(Key.of(directory));
             }
         }
         KeyTree loaded = tree;
-        TreeLines lines =
-                TreeLines.of(tree, Key.ROOT, true, directory -> contents(loaded, directory.toString()), open::in);
+        TreeLines lines = TreeLines.of(Key.ROOT, true, directory -> contents(loaded, directory.toString()), open::in);
         List<String> expected = new ArrayList<>(List.of("/"));
         walk(tree, open, "/", expected);
         List<String> found = new ArrayList<>();
@@ -57,14 +56,14 @@ class TreeLinesTest {
                 .orElseGet(() -> TreeLines.Contents.of(new TreeRow.Loading(Key.of(directory), 0, 0)));
     }
 
-    private static void walk(KeyTree tree, OpenDirectories open, String directory, List<String> into) {
+    private static void walk(KeyTree tree, ExpandedDirectories open, String directory, List<String> into) {
         if (tree.directory(Key.of(directory)).isEmpty()) {
             into.add(directory + "//remark");
             return;
         }
         tree.directory(Key.of(directory)).get().children().forEach(child -> {
             into.add(child.key().toString());
-            if (open.contains(child.key())) {
+            if (open.isOpen(child.key())) {
                 walk(tree, open, child.key().toString(), into);
             }
         });

@@ -34,6 +34,11 @@ public class UnsupportedKeys implements KeyAccess {
     }
 
     @Override
+    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+        throw new AssertionError("unexpected count");
+    }
+
+    @Override
     public List<KeyEntry> readAll(List<Key> keys) throws EtcdException, InterruptedException {
         throw new AssertionError("unexpected read");
     }

@@ -16,16 +16,25 @@ public interface KeyAccess {
     /** The tree node at a path, if any, as of a revision of the responding member. */
     record Lookup(Optional<KeyNode> node, long revision) {}
 
+    /** A count that reflects all changes up to a revision. */
+    record Counted(KeyCount count, long revision) {}
+
     /** Reads what is stored under exactly this name, with its TTL. Only a v2 store can return a directory. */
     Optional<KeyNode> get(Key key) throws EtcdException, InterruptedException;
 
-    /** Finds what the tree shows at a path. This costs a listing, because keys below the path make it a directory. */
+    /** Finds what the tree shows at a path. This costs a page of a listing, because keys below the path make it a directory. */
     default Optional<KeyNode> findInTree(Key path) throws EtcdException, InterruptedException {
         return list(path, Listing.NONE).node();
     }
 
     /** Reads one node of the tree and streams its children. If the listing throws an exception, the read is aborted. */
     Lookup list(Key directory, Listing listing) throws EtcdException, InterruptedException;
+
+    /**
+     * Counts the keys that the tree shows below a directory, at any depth. The cost for the member grows with their number.
+     * The result is a lower bound if the user may not read them all, or for a large v2 directory.
+     */
+    Counted countBelow(Key directory) throws EtcdException, InterruptedException;
 
     /** Streams the entries of ranges, page by page. */
     Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException;

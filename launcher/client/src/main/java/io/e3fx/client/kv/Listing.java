@@ -2,7 +2,7 @@ package io.e3fx.client.kv;
 
 /** Receives the children of a directory as they arrive. Called on the requesting thread, in response order. */
 public interface Listing {
-    /** Discards the children. */
+    /** Discards the children, so the read may stop after its first page. */
     Listing NONE = new Listing() {
         @Override
         public void begin() {}

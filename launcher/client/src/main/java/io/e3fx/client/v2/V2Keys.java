@@ -12,6 +12,7 @@ import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.Listing;
@@ -75,6 +76,12 @@ final class V2Keys implements KeyAccess {
     }
 
     /** A v2 listing omits no values. */
+    @Override
+    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+        Reply<KeyCount> reply = client.count(directory);
+        return new Counted(reply.value(), reply.etcdIndex().orElse(0));
+    }
+
     @Override
     public List<KeyEntry> readAll(List<Key> keys) {
         return List.of();

@@ -88,8 +88,6 @@ final class DirectoryRead {
             RangeResponse page = reader.read(RangeReader.request(window.startingAt(from))
                     .setKeysOnly(!hasValuesInPages)
                     .setLimit(hasValuesInPages ? Math.min(limit, MAX_PAGE_WITH_VALUES) : limit));
-            bytes += page.getSerializedSize();
-            listing.received(bytes);
             boolean endsInSubdirectory = false;
             for (KeyValue pair : page.getKvsList()) {
                 if (ByteRange.ORDER.compare(pair.getKey(), next) >= 0) {
@@ -97,6 +95,11 @@ final class DirectoryRead {
                     endsInSubdirectory = end >= 0;
                     next = take(pair, end);
                 }
+            }
+            bytes += page.getSerializedSize();
+            listing.received(bytes);
+            if (listing.equals(Listing.NONE)) {
+                return;
             }
             long skipped = unread - page.getCount();
             boolean isWorthSkipping =

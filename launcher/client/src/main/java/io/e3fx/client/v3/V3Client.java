@@ -363,7 +363,9 @@ public final class V3Client implements ClusterClient, KeyHistory {
         Reply<Boolean> before = exists(Key.ROOT);
         V3Calls member = calls.via(before.endpoint());
         long keys = 0;
-        for (ByteRange range : calls.readableOf(ByteRange.below(Pairs.bytes(directory.prefix())))) {
+        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+        List<ByteRange> readable = calls.readableOf(below);
+        for (ByteRange range : readable) {
             RangeRequest request = RangeRequest.newBuilder()
                     .setKey(range.key())
                     .setRangeEnd(range.rangeEnd())
@@ -372,7 +374,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
                     .build();
             keys += member.call(V3Method.RANGE, request).value().getCount();
         }
-        KeyCount count = new KeyCount(keys, KeyCount.Precision.EXACT);
+        KeyCount count = new KeyCount(
+                keys, below.without(readable).isEmpty() ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST);
         return before.map(_ -> count);
     }
 

@@ -10,6 +10,7 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.DirectoryNode;
 import io.e3fx.client.kv.Event;
 import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyNode;
 import io.e3fx.client.kv.KeyRange;
@@ -156,6 +157,23 @@ final class V3Keys implements KeyAccess, Revisions {
     @Override
     public Scan.Coverage scan(Scan scan, Scan.Sink sink) throws EtcdException, InterruptedException {
         return new RangeScan(calls, retries).read(scan, sink);
+    }
+
+    @Override
+    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+        ByteRange below = ByteRange.below(Pairs.bytes(directory.prefix()));
+        List<ByteRange> readable = new ArrayList<>(calls.readableOf(below));
+        KeyCount.Precision precision =
+                below.without(readable).isEmpty() ? KeyCount.Precision.EXACT : KeyCount.Precision.AT_LEAST;
+        if (!directory.isRoot()) {
+            readable.addAll(calls.readableOf(ByteRange.only(Pairs.bytes(directory.bytes()))));
+        }
+        RangeReader reader = new RangeReader(calls, 0);
+        List<RangeResponse> counts = reader.readAll(readable.stream()
+                .map(range -> RangeReader.request(range).setCountOnly(true))
+                .toList());
+        long keys = counts.stream().mapToLong(RangeResponse::getCount).sum();
+        return new Counted(new KeyCount(keys, precision), reader.revision());
     }
 
     @Override

@@ -118,6 +118,11 @@ public final class JournaledKeys implements KeyAccess {
     }
 
     @Override
+    public Counted countBelow(Key directory) throws EtcdException, InterruptedException {
+        return keys.countBelow(directory);
+    }
+
+    @Override
     public List<KeyEntry> readAll(List<Key> wanted) throws EtcdException, InterruptedException {
         return keys.readAll(wanted);
     }

@@ -1,0 +1,239 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.session.KeyCounter;
+import io.e3fx.app.ui.Background;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.Event;
+import io.e3fx.client.kv.KeyAccess;
+import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.kv.KeyCount.Precision;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.KeyNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/**
+ * Counts the keys below the top directory and the visible ones. etcd walks its index to count, so there is one count at a
+ * time, followed by a pause in proportion to its duration, and only a create or delete causes a recount. Confined to the
+ * FX thread.
+ */
+public final class DirectoryCounts {
+
+    private static final int MAX_CACHED = 5_000;
+
+    /** Below this, a v3 count is mostly network latency. */
+    private static final int FEW_KEYS = 1_000;
+
+    private static final int FIRST_PAUSE_FACTOR = 4;
+    private static final int RECOUNT_PAUSE_FACTOR = 10;
+    private static final Duration SCROLL_PAUSE = Duration.ofMillis(80);
+    private static final Duration MIN_RECOUNT_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MIN_RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    private static final class State {
+        private Optional<KeyCount> count = Optional.empty();
+        private long countedRevision = -1;
+        private long changedRevision;
+        private Instant due = Instant.MIN;
+
+        boolean isOutdated() {
+            return countedRevision < changedRevision;
+        }
+    }
+
+    private final Key top;
+    private final Supplier<KeyAccess> source;
+    private final Background background;
+    private final Supplier<KeyTree> tree;
+    private final RowPreviews rows;
+    private final BooleanSupplier mustWait;
+    private final SequencedMap<Key, State> states = new LinkedHashMap<>(16, 0.75f, true);
+    private final ReadOnlyObjectWrapper<Optional<KeyCount>> total = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private long watchedRevision;
+    private boolean isActive;
+    private boolean isBusy;
+
+    DirectoryCounts(
+            Key top,
+            Supplier<KeyAccess> source,
+            Background background,
+            Supplier<KeyTree> tree,
+            RowPreviews rows,
+            BooleanSupplier mustWait) {
+        this.top = top;
+        this.source = source;
+        this.background = background;
+        this.tree = tree;
+        this.rows = rows;
+        this.mustWait = mustWait;
+    }
+
+    /** The count of the top directory. */
+    public ReadOnlyObjectProperty<Optional<KeyCount>> totalProperty() {
+        return total.getReadOnlyProperty();
+    }
+
+    /** No request is sent while inactive, which is the initial state. */
+    public void setActive(boolean isNowActive) {
+        isActive = isNowActive;
+        update();
+    }
+
+    /** Returns the count of a directory row. If it is missing, it is read later if the row is still visible. */
+    public Optional<KeyCount> of(TreeEntry row) {
+        if (!row.isDirectory()) {
+            return Optional.empty();
+        }
+        if (isActive && !isBusy && isDue(row.key())) {
+            pause(SCROLL_PAUSE);
+        }
+        return known(row.key());
+    }
+
+    void accept(Event event) {
+        if (!event.isDelete() && event.prevNode().isPresent()) {
+            return;
+        }
+        watchedRevision = Math.max(watchedRevision, event.revision());
+        Key key = event.node().key();
+        Stream.concat(key.ancestors().stream(), Stream.of(top.isAtOrBelow(key) ? top : key))
+                .map(states::get)
+                .filter(Objects::nonNull)
+                .forEach(state -> {
+                    state.changedRevision = watchedRevision;
+                    if (event.isDelete() && event.revision() > state.countedRevision) {
+                        state.count = state.count.flatMap(count -> afterDelete(count, event.node()));
+                    }
+                });
+    }
+
+    /** Keeps a lower bound true. v2 reports the delete of a directory without its keys. */
+    private Optional<KeyCount> afterDelete(KeyCount count, KeyNode deleted) {
+        if (count.precision() != Precision.AT_LEAST) {
+            return Optional.of(count);
+        }
+        return deleted instanceof KeyEntry
+                ? Optional.of(new KeyCount(Math.max(0, count.keys() - 1), Precision.AT_LEAST))
+                : Optional.of(count).filter(_ -> !isV2());
+    }
+
+    /** Marks all counts as outdated, and discards the response to a count in flight. */
+    void invalidateAll() {
+        watchedRevision = 0;
+        states.replaceAll((_, last) -> {
+            State next = new State();
+            next.count = last.count;
+            return next;
+        });
+    }
+
+    void clear() {
+        states.clear();
+    }
+
+    /** Publishes the total, and starts the count that has been due for longest. */
+    void update() {
+        total.set(known(top));
+        if (isActive && !isBusy && !mustWait.getAsBoolean()) {
+            Stream.concat(
+                            Stream.of(top),
+                            rows.visible().stream()
+                                    .filter(TreeEntry::isDirectory)
+                                    .map(TreeEntry::key))
+                    .filter(this::isDue)
+                    .min(Comparator.comparing(directory -> state(directory).due))
+                    .ifPresent(this::count);
+        }
+    }
+
+    private Optional<KeyCount> known(Key directory) {
+        State state = state(directory);
+        return listed(directory).or(() -> state.isOutdated() ? state.count.map(KeyCount::outdated) : state.count);
+    }
+
+    /** A loaded directory without subdirectories needs no recount. In v3, only a count reveals if all of it is readable. */
+    private Optional<KeyCount> listed(Key directory) {
+        State state = state(directory);
+        Optional<Precision> precision = isV2()
+                ? Optional.of(Precision.EXACT)
+                : state.count.filter(_ -> state.countedRevision >= 0).map(KeyCount::precision);
+        return tree.get()
+                .directory(directory)
+                .map(KeyTree.Directory::children)
+                .filter(children -> children.directoryCount() == 0)
+                .flatMap(children -> precision.map(known -> new KeyCount(children.keyCount(), known)));
+    }
+
+    private boolean isDue(Key directory) {
+        State state = state(directory);
+        return state.isOutdated()
+                && !now().isBefore(state.due)
+                && listed(directory).isEmpty();
+    }
+
+    private State state(Key directory) {
+        if (states.size() > MAX_CACHED) {
+            states.pollFirstEntry();
+        }
+        return states.computeIfAbsent(directory, _ -> new State());
+    }
+
+    private void count(Key directory) {
+        isBusy = true;
+        State state = state(directory);
+        // A lagging v2 member may respond without changes that the watch has already delivered.
+        state.changedRevision = watchedRevision;
+        KeyAccess keys = source.get();
+        Instant start = now();
+        var _ = background.request(
+                () -> Map.entry(keys.countBelow(directory), Duration.between(start, now())),
+                result -> counted(state, result.getKey(), result.getValue()),
+                failure -> failed(state, failure, Duration.between(start, now())));
+    }
+
+    private void counted(State state, KeyAccess.Counted result, Duration took) {
+        int firstFactor = result.count().keys() < FEW_KEYS && !isV2() ? 1 : FIRST_PAUSE_FACTOR;
+        Duration wait = took.multipliedBy(state.due.equals(Instant.MIN) ? firstFactor : RECOUNT_PAUSE_FACTOR);
+        state.count = Optional.of(result.count());
+        state.countedRevision = result.revision();
+        state.due = now().plus(MIN_RECOUNT_INTERVAL).plus(took.multipliedBy(KeyCounter.pauseFactor(result.count())));
+        total.set(known(top));
+        rows.refreshViewports();
+        pause(wait);
+    }
+
+    /** The member may have done the work despite a timeout. A denied count is repeated only after a refresh. */
+    private void failed(State state, EtcdException failure, Duration took) {
+        boolean isDenied = failure.is(EtcdException.Reason.PERMISSION_DENIED);
+        state.due = isDenied ? Instant.MAX : now().plus(took.multipliedBy(RECOUNT_PAUSE_FACTOR));
+        pause(took.multipliedBy(FIRST_PAUSE_FACTOR).plus(isDenied ? Duration.ZERO : MIN_RETRY_INTERVAL));
+    }
+
+    private void pause(Duration wait) {
+        isBusy = true;
+        background.mailbox().postAfter(wait, () -> {
+            isBusy = false;
+            update();
+        });
+    }
+
+    private boolean isV2() {
+        return source.get().revisions().isEmpty();
+    }
+
+    private Instant now() {
+        return background.scheduler().instant();
+    }
+}
